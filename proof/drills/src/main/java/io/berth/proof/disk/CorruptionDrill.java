@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** One file of one node is damaged at a time, under a steady load, and nobody helps the node. */
+/** Corrupts one file of one node at a time under load, and checks that the node repairs itself. */
 public final class CorruptionDrill {
     public static final String NAME = "corruption";
     public static final int CASES = 200;
@@ -90,7 +90,7 @@ public final class CorruptionDrill {
         final FileFault fault = FileFault.values()[random.nextInt(FileFault.values().length)];
         final boolean isLeader = cluster.view(node).isLeader();
         final long lastRepair = lastRepair(node);
-        // A change has every node sync its log, so that most of the log is below the mark.
+        // A configuration change makes every node sync its log, so most of the log is durable.
         ctx.setTenant("case", number);
         final Path file = pickFile(data(node));
         // A process that has mapped a file would crash when that file is truncated.
@@ -153,7 +153,7 @@ public final class CorruptionDrill {
                     return false;
                 }
             }
-            // The function has a manifest and an archive.
+            // The deployed function has two files in the code store: a manifest and an archive.
             return code.size() == 2
                     && EpochFiles.used(data(node)) > 0
                     && cluster.view(node).isSettled();
@@ -189,7 +189,7 @@ public final class CorruptionDrill {
         followRemedy();
     }
 
-    /** Backs up the sound node and restores that backup, as the nodes advise. */
+    /** Backs up the undamaged node and restores that backup, as the nodes advise. */
     private void followRemedy() {
         final Path backup = cluster.directory().resolve("sound-node");
         ctx.own(() -> FileTrees.delete(backup));

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 
-/** The ways in which a disk returns other data than it was given. */
+/** The ways in which the drill corrupts a file. */
 enum FileFault {
     FLIPPED_BIT,
     ZEROED_PAGE,

@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
-/** All nodes lose power at once while functions are deployed, keys change and calls run. */
+/** Cuts the power of all nodes together while functions are deployed, keys change and calls run. */
 public final class PowerLossDrill {
     public static final String NAME = "power-loss";
     public static final int ROUNDS = 50;
@@ -51,7 +51,7 @@ public final class PowerLossDrill {
     private PowerLossDrill(final DrillContext ctx) {
         this.ctx = ctx;
         random = new Random(ctx.settings().seed());
-        // A history would rightly object that the last calls are forgotten.
+        // Record no history: its checker would object that a power loss drops the last calls.
         cluster =
                 ctx.start(
                         ctx.newCluster()
@@ -193,7 +193,7 @@ public final class PowerLossDrill {
     private void startAndCheck() {
         cluster.startNodes();
         ctx.awaitHealthy();
-        // A raise of the epoch holds workers and front ends back for some seconds.
+        // Raising the cluster epoch delays workers and front ends for some seconds.
         cluster.frontEnds().start();
         cluster.startWorkers();
         final AdminSession operator = ctx.newOperator();

@@ -35,7 +35,7 @@ final class VolatileDisk implements AutoCloseable {
         mount();
     }
 
-    /** Returns why this machine cannot do it. */
+    /** Returns why this machine cannot mount loop devices, or empty if it can. */
     static Optional<String> obstacle() {
         if (!Files.isWritable(Path.of("/dev/loop-control"))
                 || !"root".equals(System.getProperty("user.name"))) {
@@ -46,19 +46,17 @@ final class VolatileDisk implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /**
-     * The journal is committed only on request, so that nothing writes while the image is copied.
-     */
+    /** Mounts with a long journal commit interval, so nothing writes while the image is copied. */
     private void mount() {
         run("mount", "-o", "loop,noinit_itable,commit=3600", image, directory);
         isMounted = true;
     }
 
     /**
-     * Forgets all that was not synced. Nothing may use the file system.
+     * Discards unsynced writes. No process may be using the file system.
      *
-     * @param keptShare of the unsynced pages of recordings reach the disk anyway, in any order.
-     * @return how many pages of recordings were lost.
+     * @param keptShare the fraction of unsynced pages of Aeron recordings that survive anyway.
+     * @return the number of lost pages of recordings.
      */
     int losePower(final Random random, final double keptShare) throws IOException {
         final Path copy = image.resolveSibling("cut.img");

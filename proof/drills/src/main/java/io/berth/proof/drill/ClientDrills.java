@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Processes of clients: one is killed, and many sessions lose their leader. */
+/** Drills for clients: killing a client process, and killing the leader of many sessions. */
 public final class ClientDrills {
-    /** Numbers of sessions by default; the last one is the supported number. */
+    /** The default session counts to test. The last is the supported maximum. */
     public static final List<Integer> SESSIONS = List.of(1, 50, 100, 250, 500);
 
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -42,19 +42,17 @@ public final class ClientDrills {
     // ---- a client is killed
 
     /**
-     * The process of a client is killed with invocations that wait and invocations that run, all
-     * slots of their function held. It may come back within the session's time-out and the client
-     * grace; at their end what waits is dropped, what runs is ended by its worker, and others are
-     * served.
+     * Returns a drill that kills a client with queued and running invocations. After the session
+     * timeout and the client grace period, its invocations must be gone and other clients served.
      *
-     * @param sessionTimeout of the nodes: after it the loss of the client is known.
-     * @param grace of the cell: how long its invocations are kept for it then.
+     * @param sessionTimeout the time after which the nodes notice that the client is gone.
+     * @param grace how much longer the nodes keep the client's invocations.
      */
     public static Drill kill(final Duration sessionTimeout, final Duration grace) {
         return new Drill(
                 "client-kill",
-                "SIGKILL of a client with invocations queued and placed: kept for session time-out"
-                        + " and grace, then all its slots are free and others are served",
+                "SIGKILL of a client with queued and running calls: its slots are freed after the"
+                        + " session timeout and grace period, and other clients are served",
                 ctx -> kill(ctx, sessionTimeout, grace));
     }
 
@@ -77,7 +75,7 @@ public final class ClientDrills {
                         .start()) {
             client.awaitStarted(Harness.LIMIT);
             ctx.await(
-                    "the client to hold every slot, and more of it to wait",
+                    "the client to fill all slots and queue more calls",
                     () ->
                             open(ctx, InvocationState.PLACED::equals).size() == SLOTS
                                     && open(ctx, InvocationState.QUEUED::equals).size() >= WAITING);
@@ -87,7 +85,7 @@ public final class ClientDrills {
         ctx.step("SIGKILL to the client; %d invocations of it are open", ids.size());
         final DrillLoad others = ctx.load(shape.withRate(5).withRunTime(Duration.ofMillis(100)));
         ctx.await(
-                "what waits to be dropped",
+                "the queued calls to be dropped",
                 () -> Collections.disjoint(ids, open(ctx, InvocationState.QUEUED::equals)));
         final long droppedMs = Harness.msSince(strikeNs);
         ctx.await(
@@ -106,7 +104,7 @@ public final class ClientDrills {
                 freeMs <= mostMs,
                 "its slots are free after session time-out and grace",
                 "after %d ms, not within %d".formatted(freeMs, mostMs));
-        ctx.checkNone(others.calls().where(call -> !call.isOk()), "the calls of others run");
+        ctx.checkNone(others.calls().where(call -> !call.isOk()), "other clients' calls run");
         ctx.measured(
                 "firstOfOthersMs",
                 TimeUnit.NANOSECONDS.toMillis(
@@ -127,10 +125,8 @@ public final class ClientDrills {
     // ---- many sessions
 
     /**
-     * The leader is killed while many sessions call at the same total rate, with more sessions each
-     * time: what each of them saw, and whether all serve again.
-     *
-     * @param counts numbers of sessions, each with a kill of its own.
+     * Returns a drill that kills the leader once for each session count in {@code counts}, at the
+     * same total call rate, and checks that every session recovers.
      */
     public static Drill sessions(final List<Integer> counts) {
         return new Drill(
@@ -180,8 +176,7 @@ public final class ClientDrills {
             final long ready = calls.get(Counter.READY);
             final long openedBefore = calls.get(Counter.SESSIONS_OPENED);
             final long resentBefore = calls.get(Counter.INVOKES_RESENT);
-            // With the sessions open, too: a node that is not there yet would make two strikes of
-            // one.
+            // Check again with the sessions open: a lagging node would make this a double failure.
             ctx.awaitHealthy();
             final NodeView leader = ctx.leader();
             final long strikeNs = ctx.strike(Signal.KILL, cluster.node(leader.node()));
@@ -205,7 +200,7 @@ public final class ClientDrills {
                     TimeUnit.NANOSECONDS.toMillis(calls.get(Counter.LONGEST_PAUSE_NS)));
             ctx.check(
                     ready == sessions,
-                    "every session is ready before the strike",
+                    "every session is ready before the kill",
                     "%d of %d were".formatted(ready, sessions));
             ctx.check(open == 0, "every call ends", open + " have not");
             ctx.checkNone(
@@ -217,10 +212,9 @@ public final class ClientDrills {
     }
 
     /**
-     * Waits until every session follows a later leader and has had a call placed that was meant to
-     * start after the strike.
+     * Waits until every session follows a new leader and has placed a call due after the kill.
      *
-     * @return after how many milliseconds all followed for the first time.
+     * @return the milliseconds from the kill until all sessions first followed the new leader.
      */
     private static long awaitServed(
             final DrillContext ctx,
@@ -251,7 +245,7 @@ public final class ClientDrills {
         return followedMs[0];
     }
 
-    /** What the callers of the sessions saw of the strike, once the calls of then have ended. */
+    /** Records how long the sessions waited for placements after the kill. */
     private static void measureWaits(
             final DrillContext ctx,
             final String key,
@@ -262,7 +256,7 @@ public final class ClientDrills {
                 file.calls().stream().filter(call -> call.endNs() != 0).toList();
         final PlacementGap gap = new PlacementGap();
         ended.forEach(gap);
-        // The longest that a call of each session waited for its placement from the strike on.
+        // For each session, the longest wait for a placement after the kill.
         final long[] longest = new long[(int) file.get(Counter.SESSIONS)];
         for (final LoadCall call : ended) {
             if (call.startNs() < untilNs && call.isPlaced()) {

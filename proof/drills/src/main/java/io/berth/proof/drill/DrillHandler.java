@@ -9,8 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A Java function for drills: takes the time that its payload says, in nanoseconds, little-endian,
- * as synthetic functions do. Stands alone in a jar.
+ * A Java function that sleeps for the nanoseconds in its payload (little-endian), like a synthetic
+ * function. It is packaged alone in a jar, so it cannot use helper classes.
  */
 public final class DrillHandler implements FunctionHandler {
     private static final byte[] DONE = "done".getBytes(StandardCharsets.US_ASCII);

@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Every drill there is. */
+/** The catalogue of all drills. */
 public final class Drills {
     private static final Duration TEN_S = Duration.ofSeconds(10);
     private static final Duration HALF_MINUTE = Duration.ofSeconds(30);
 
-    /** In the order in which {@code berth drill all} runs them. */
+    /** All drills, in the order in which {@code berth drill all} runs them. */
     public static final List<Drill> ALL =
             List.of(
                     NodeDrills.leaderLoss(Signal.KILL),
@@ -57,8 +57,9 @@ public final class Drills {
     private Drills() {}
 
     /**
-     * The drill of this name; of {@code partition} also some of its cases alone, in the order
-     * given: {@code partition:leader-deaf,flapping}. @throws UserError when there is none.
+     * Returns the named drill. {@code partition:leader-deaf,flapping} selects partition cases.
+     *
+     * @throws UserError if there is no such drill.
      */
     public static Drill named(final String name) {
         if (name.startsWith(CASES)) {

@@ -29,17 +29,13 @@ import java.util.stream.IntStream;
 
 /** Kills the leader of a cluster whose sessions are nearly all taken by workers. */
 public final class FleetDrill {
-    /** The name of the drill. */
     public static final String NAME = "fleet";
 
     private static final String FUNCTION = "web";
     private static final int FRONT_ENDS = 2;
     private static final int HTTP_CALLS = 50;
 
-    /**
-     * The workers alone keep most of a small machine busy, so the load is lighter than in other
-     * drills.
-     */
+    /** Divides the usual call rate, since the workers already keep a small machine busy. */
     private static final int RATE_DIVISOR = 10;
 
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(30);
@@ -125,7 +121,7 @@ public final class FleetDrill {
                     if (active(ctx).size() == workers) {
                         return true;
                     }
-                    // Each look goes through the log that the drill measures.
+                    // Poll slowly, because each query goes through the log that the drill measures.
                     LockSupport.parkNanos(LOOK_AGAIN_NS);
                     return false;
                 });

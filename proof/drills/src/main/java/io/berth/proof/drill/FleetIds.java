@@ -6,11 +6,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Who the workers and the client of a load are to the balancer: after a failure of nodes they must
- * be the same, with the same ids.
+ * The IDs of the workers and of a load's client, which must survive a node failure unchanged.
  *
- * @param workers name, id and incarnation of each.
- * @param clientId of the load.
+ * @param workers the name, ID and incarnation of each worker.
  */
 record FleetIds(Set<String> workers, long clientId) {
     static FleetIds of(final DrillContext ctx, final DrillLoad load) {
@@ -31,7 +29,7 @@ record FleetIds(Set<String> workers, long clientId) {
         final FleetIds now = of(ctx, load);
         ctx.check(
                 now.equals(this),
-                "clients and workers take up their ids",
+                "clients and workers keep their ids",
                 "%s, not %s".formatted(now, this));
         final long lost = load.counters().clientIdsLost();
         ctx.check(lost == 0, "no client loses its id", lost + " times");

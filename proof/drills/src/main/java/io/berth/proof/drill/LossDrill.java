@@ -17,24 +17,22 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The network loses and reorders datagrams, on every stream at once and on each alone, at rates
- * from 1 % to 20 % and in bursts: every call runs all the same, only later.
+ * Drops and reorders 1 % to 20 % of datagrams, on all streams and on each stream separately, and
+ * checks that every call still runs.
  */
 public final class LossDrill {
     private static final int PER_CENT = 10;
     private static final Set<StreamKind> ALL = EnumSet.allOf(StreamKind.class);
 
     /**
-     * What is lost for a time.
+     * A period of datagram loss.
      *
-     * @param name in the report.
-     * @param kinds streams that it happens to.
-     * @param rate on each of them.
-     * @param longestCall that a call may take, from its intended start to its end.
+     * @param kinds the affected streams.
+     * @param longestCall the maximum time from a call's intended start to its outcome.
      */
     public record Phase(String name, Set<StreamKind> kinds, LossRate rate, Duration longestCall) {}
 
-    /** Every stream at 1, 5 and 20 %, in bursts, and each stream alone at 20 %. */
+    /** Loss on all streams at 1, 5 and 20 %, in bursts, and on each stream separately at 20 %. */
     public static final List<Phase> FULL =
             List.of(
                     everywhere("1", new LossRate(PER_CENT, PER_CENT, 1), 5),
@@ -47,18 +45,13 @@ public final class LossDrill {
                     alone("Log20", StreamKind.LOG),
                     alone("Payload20", StreamKind.PAYLOAD, StreamKind.RESULT));
 
-    /** For the build. */
+    /** A single phase, for the tests that run in the build. */
     public static final List<Phase> SHORT =
             List.of(everywhere("5", new LossRate(5 * PER_CENT, 5 * PER_CENT, 1), 20));
 
     private LossDrill() {}
 
-    /**
-     * The drill.
-     *
-     * @param phases one after the other.
-     * @param time of each.
-     */
+    /** Returns a drill that runs the phases in order, each for {@code time}. */
     public static Drill of(final List<Phase> phases, final Duration time) {
         return new Drill(
                 "loss",
@@ -108,7 +101,7 @@ public final class LossDrill {
         final LossyNetwork.Counts before = network.counts();
         network.set(ALL, LossRate.NONE);
         network.set(phase.kinds(), phase.rate());
-        // Clients of their own: they also connect while datagrams are lost.
+        // Each phase uses new clients, so that connecting is also tested under loss.
         final DrillLoad booked = network.inThisJvm(() -> ctx.load(ctx.shape()));
         final DrillLoad load = network.inThisJvm(() -> ctx.load(ctx.shape().withoutBookings()));
         load.awaitMoreEnds(

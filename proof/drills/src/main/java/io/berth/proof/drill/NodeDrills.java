@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Nodes end or stand still: one, the leader, a majority, all of them. */
+/** Drills that kill or pause the leader, a follower, a majority or all of the nodes. */
 public final class NodeDrills {
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long TERM_GAP_MS = 500;
@@ -43,10 +43,10 @@ public final class NodeDrills {
     private static final long LEASE_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
     private static final long LATE_LIMIT_MS = 500;
 
-    /** Deadlines are rounded on their way through timers. */
+    /** Tolerance for calls that time out early because timers round their deadlines. */
     private static final long EARLY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** A client gives the balancer so much less time, so that its reason comes in time. */
+    /** A client shortens the balancer's deadline by this much, so a rejection arrives in time. */
     private static final long REASON_AHEAD_NS = 100_000_000L;
 
     private NodeDrills() {}
@@ -58,7 +58,7 @@ public final class NodeDrills {
                 .toList();
     }
 
-    /** Longest gap when the leader is gone without a word. */
+    /** Returns the longest allowed time without a placement after the leader is killed. */
     private static long killGapMs(final DrillContext ctx) {
         return "fast".equals(ctx.settings().failoverProfile()) ? FAST_KILL_GAP_MS : KILL_GAP_MS;
     }
@@ -68,20 +68,19 @@ public final class NodeDrills {
         ctx.checkTime(gapMs <= mostMs, "the gap is at most " + mostMs + " ms", gapMs + " ms");
     }
 
-    // ---- the leader ends
+    // ---- the leader exits
 
     /**
-     * The process of the leader ends under load and comes back: every call runs, warm sandboxes
-     * stay, the node catches up.
-     *
-     * @param signal KILL or TERM.
+     * Returns a drill that stops the leader with KILL or TERM under load and restarts it. Every
+     * call must run, warm sandboxes must survive, and the node must catch up.
      */
     public static Drill leaderLoss(final Signal signal) {
         return new Drill(
                 "leader-" + signal.name().toLowerCase(Locale.ROOT),
                 "SIG"
                         + signal
-                        + " of the leader: another one leads, no call is lost, no warm sandbox goes, the node comes back",
+                        + " of the leader: another node takes over, no call or warm sandbox is"
+                        + " lost, and the node rejoins",
                 ctx -> leaderLoss(ctx, signal));
     }
 
@@ -109,23 +108,22 @@ public final class NodeDrills {
         ctx.checkNoneGone(sandboxes);
     }
 
-    // ---- the leader stands still
+    // ---- the leader is paused
 
     /**
-     * The leader stands still (SIGSTOP) with requests in it and goes on later: it has been deposed,
-     * it follows or ends itself and is started again, and what it still answers is not believed.
+     * Returns a drill that pauses the leader (SIGSTOP) with requests in progress. After resuming,
+     * the node must become a follower or restart, and its late responses must be ignored.
      *
-     * @param stall how long the leader stands still.
-     * @param wantsLateAnswers whether it is done again until the leader was stopped with answers
-     *     under way; only where the stall is shorter than what the transport takes for a death (10
-     *     s).
+     * @param wantsLateAnswers whether to repeat until late responses occur. This requires a stall
+     *     shorter than the transport's liveness timeout of 10 s.
      */
     public static Drill leaderStall(final Duration stall, final boolean wantsLateAnswers) {
         return new Drill(
                 "leader-stall-" + stall.toSeconds() + "s",
                 "SIGSTOP of the leader for "
                         + stall.toSeconds()
-                        + " s: it is deposed, comes back as a follower or anew, its late answers are not believed",
+                        + " s: it rejoins as a follower or restarts, and its late responses are"
+                        + " ignored",
                 ctx -> leaderStall(ctx, stall, wantsLateAnswers));
     }
 
@@ -147,13 +145,13 @@ public final class NodeDrills {
                             BURST_AFTER);
             final long before = lateAnswers(ctx, load, burst);
             gapMs = Math.max(gapMs, stallOnce(ctx, stall, load, burst));
-            // They come as soon as the leader goes on; where there are none, none will come.
+            // Late responses arrive as soon as the old leader resumes, or not at all.
             Await.until(LATE_LIMIT, () -> lateAnswers(ctx, load, burst) > before);
             final long lateNow = lateAnswers(ctx, load, burst) - before;
             ctx.measured("droppedByBurst", burst.counters().lowerTermDropped());
             late += lateNow;
             ctx.checkAllRan(burst);
-            ctx.step("round %d: %d late answers, dropped", round, lateNow);
+            ctx.step("round %d: %d late responses dropped", round, lateNow);
         } while (wantsLateAnswers && late == 0 && round < MAX_ROUNDS);
         load.stop();
         ctx.checkAllRan(booked);
@@ -162,14 +160,14 @@ public final class NodeDrills {
         checkGap(ctx, gapMs, killGapMs(ctx));
         ctx.check(
                 late > 0 || !wantsLateAnswers,
-                "the drill has late answers to show",
+                "the drill provokes late responses",
                 "none in " + MAX_ROUNDS + " rounds");
         ctx.checkAllRan(load);
         ctx.checkNoneGone(sandboxes);
     }
 
     /**
-     * @return the longest gap from the strike to the end of the stall.
+     * Pauses the leader once, and returns the longest time without a placement during the pause.
      */
     private static long stallOnce(
             final DrillContext ctx,
@@ -207,13 +205,13 @@ public final class NodeDrills {
                 + ctx.cluster().sumOfWorkers("berth-worker-lower-term-dropped");
     }
 
-    // ---- a follower is away
+    // ---- a follower is down
 
     /**
-     * What the clients of a load saw in a window.
+     * The delays that clients saw in a time window.
      *
-     * @param gapMs longest time without a placement while placements were asked for.
-     * @param p99Us 99th percentile from the intended start to the placement.
+     * @param gapMs the longest time in which calls waited but none was placed.
+     * @param p99Us the 99th percentile from the intended start to the placement.
      */
     private record ClientView(long gapMs, long p99Us) {
         private static final long NOISE_GAP_MS = 50;
@@ -234,19 +232,15 @@ public final class NodeDrills {
             return view;
         }
 
-        /** Whether nothing but noise tells it from a calm window. */
+        /** Returns whether this window differs from a fault-free window only by noise. */
         boolean isNoiseBeside(final ClientView calm) {
             return gapMs <= 2 * calm.gapMs + NOISE_GAP_MS && p99Us <= 2 * calm.p99Us + NOISE_P99_US;
         }
     }
 
     /**
-     * A follower is killed and down for a while, or stands still: clients see nothing beyond noise,
-     * and it catches up afterwards.
-     *
-     * @param signal KILL or STOP.
-     * @param away how long it is dead or stands still.
-     * @param calm how long the window is that the time with the failure is compared with.
+     * Returns a drill that kills (KILL) or pauses (STOP) a follower for {@code away}. Clients must
+     * see no more than noise compared with a fault-free window of length {@code calm}.
      */
     public static Drill follower(final Signal signal, final Duration away, final Duration calm) {
         final boolean isStall = signal == Signal.STOP;
@@ -287,7 +281,7 @@ public final class NodeDrills {
         ctx.measured("startedAgain", supervisor.restarts(node));
         final ClientView before = ClientView.of(ctx, "calm", load, calmNs, strikeNs);
         final ClientView meanwhile = ClientView.of(ctx, "away", load, strikeNs, backNs);
-        // Measured only: a JVM that starts takes a small machine's processors.
+        // Measured but not checked, because a starting JVM takes the CPUs of a small machine.
         ClientView.of(ctx, "back", load, backNs, caughtUpNs);
         ctx.checkTime(
                 meanwhile.isNoiseBeside(before),
@@ -305,18 +299,18 @@ public final class NodeDrills {
     // ---- a majority is lost
 
     /**
-     * Two of three nodes are dead: nothing is decided, callers are told so truthfully at their
-     * deadline, and everything goes on from where it was when one of them is back.
+     * Returns a drill that kills two of three nodes. No call may be placed, callers must get
+     * NOT_RUN at their deadline, and work must resume when one node is back.
      *
-     * @param leaderSurvives whether it is the leader that is left alone, or a follower.
-     * @param outage how long two are dead; longer than 4 s, so that calls end meanwhile.
+     * @param leaderSurvives whether the surviving node is the leader or a follower.
+     * @param outage how long both are down; over 4 s, so that deadlines expire meanwhile.
      */
     public static Drill majorityLoss(final boolean leaderSurvives, final Duration outage) {
         return new Drill(
                 leaderSurvives ? "majority-loss" : "majority-loss-leader",
                 "two of three nodes dead, "
-                        + (leaderSurvives ? "the leader alone left" : "the leader among them")
-                        + ": nothing is decided, callers are told so, all goes on where it was",
+                        + (leaderSurvives ? "only the leader left" : "the leader among them")
+                        + ": calls are rejected, and work resumes when a node returns",
                 ctx -> majorityLoss(ctx, leaderSurvives, outage));
     }
 
@@ -354,7 +348,7 @@ public final class NodeDrills {
         ctx.awaitHealthy();
         load.stop();
         ctx.measured("gapMs", load.longestGapMs(lostNs, System.nanoTime()));
-        // What was decided at the moment of the loss may still be on its way.
+        // Placements committed just before the kill may still be in transit.
         checkOutage(ctx, load, lostNs + UNDER_WAY_NS, backNs);
         booked.stop();
         ctx.checkNone(
@@ -365,7 +359,7 @@ public final class NodeDrills {
                                                 && call.startedIn(
                                                         lostNs + UNDER_WAY_NS + LEASE_NS, backNs)
                                                 && call.endNs() - backNs < 0),
-                "no booked call begins when the lease of its worker is over");
+                "no booked call starts after its worker's lease expires");
         work.checkDone();
         ctx.checkNoneGone(sandboxes);
     }
@@ -386,13 +380,13 @@ public final class NodeDrills {
         final int unavailable = meanwhile.rejectedByReason().getOrDefault("UNAVAILABLE", 0);
         ctx.measured("unavailable", unavailable);
         ctx.measured("unknown", load.tally().lostEnds());
-        ctx.check(meanwhile.ended() > 0, "calls are made meanwhile", "none");
+        ctx.check(meanwhile.ended() > 0, "calls are made during the outage", "none");
         ctx.check(
                 unavailable == meanwhile.ended(),
-                "who calls meanwhile is told NOT_RUN(UNAVAILABLE)",
+                "calls during the outage get NOT_RUN(UNAVAILABLE)",
                 "%d of %d were; %s"
                         .formatted(unavailable, meanwhile.ended(), meanwhile.rejectedByReason()));
-        // Until its deadline a call may still be placed: a majority may be back.
+        // A call must not fail before its deadline, because a majority may return until then.
         ctx.checkNone(
                 load.calls()
                         .where(
@@ -415,21 +409,20 @@ public final class NodeDrills {
                 lateMs + " ms after it");
     }
 
-    // ---- all of them end
+    // ---- all nodes are killed
 
     /**
-     * All nodes are killed at once and started again: the state is as it was, what was open goes
-     * on, clients and workers take up their ids, warm sandboxes are adopted.
+     * Returns a drill that kills and restarts all nodes together. The state, open calls, client and
+     * worker IDs, and warm sandboxes must all survive.
      *
-     * @param afterSnapshot whether a snapshot is taken before, so that the nodes load it and replay
-     *     what came after.
+     * @param afterSnapshot whether to take a snapshot first, from which the nodes then recover.
      */
     public static Drill blackout(final boolean afterSnapshot) {
         return new Drill(
                 afterSnapshot ? "blackout-snapshot" : "blackout",
                 "all nodes killed at once and started again"
                         + (afterSnapshot ? ", with a snapshot before" : "")
-                        + ": the state is as it was, warm sandboxes are adopted",
+                        + ": the state and warm sandboxes survive",
                 ctx -> blackout(ctx, afterSnapshot));
     }
 
@@ -453,8 +446,8 @@ public final class NodeDrills {
         ctx.step("started all nodes again");
         ctx.step("node %d leads", ctx.awaitLeaderAfter(term));
         ctx.measured("leaderAfterMs", Harness.msSince(startNs));
-        // A leader that a loaded machine took down again at once is not the last word.
-        ctx.await("an operator to be answered", () -> isAnswered(ctx));
+        // Retry, because on a loaded machine the first leader may be deposed immediately.
+        ctx.await("a response to a status query", () -> isAnswered(ctx));
         checkState(ctx, before, function);
         work.checkKnown();
         ctx.awaitHealthy();
@@ -476,7 +469,7 @@ public final class NodeDrills {
         }
     }
 
-    /** What was acknowledged is there. */
+    /** Checks that all acknowledged state has survived. */
     private static void checkState(
             final DrillContext ctx, final CellStatus before, final FunctionInfo function) {
         final CellStatus after = ctx.operator().status();
@@ -490,7 +483,7 @@ public final class NodeDrills {
         final FunctionInfo now = ctx.operator().describeFunction(DrillContext.TENANT, ctx.name());
         ctx.check(
                 now.functionId() == function.functionId() && now.version() == function.version(),
-                "functions are as they were",
+                "functions are unchanged",
                 "%s after %s".formatted(now, function));
         ctx.check(
                 after.lost() == before.lost(),
@@ -498,16 +491,17 @@ public final class NodeDrills {
                 "%s after %s".formatted(after, before));
     }
 
-    // ---- an operator restarts them
+    // ---- rolling restart
 
     /**
-     * An operator restarts every node under load, followers first and the leader last: one change
-     * of leaders, no call fails, no warm sandbox goes.
+     * Returns a drill that restarts every node under load, the leader last. The leader must change
+     * only once, no call may fail, and warm sandboxes must survive.
      */
     public static Drill rollingRestart() {
         return new Drill(
                 "rolling-restart",
-                "every node restarted under load, the leader last: no call fails, no warm sandbox goes",
+                "every node restarted under load, the leader last: no call fails, no warm sandbox"
+                        + " is lost",
                 NodeDrills::rollingRestart);
     }
 
@@ -533,16 +527,17 @@ public final class NodeDrills {
         ctx.measured("totalMs", TimeUnit.NANOSECONDS.toMillis(endNs - startNs));
         ctx.check(
                 Collections.disjoint(before, identities(cluster)),
-                "every node is another process",
+                "every node has a new process",
                 "they were " + before);
         final List<?> nodes = (List<?>) report.get("nodes");
         final Map<?, ?> last = (Map<?, ?>) nodes.get(nodes.size() - 1);
         ctx.measured("nodes", nodes.toString());
         ctx.checkTime(
                 last.get("node").equals(leader.node()),
-                "the leader is the last one",
+                "the leader restarts last",
                 "node %d led; %s".formatted(leader.node(), nodes));
-        ctx.check(last.get("role").equals("LEADER"), "the last one leads until then", nodes);
+        ctx.check(
+                last.get("role").equals("LEADER"), "the last node leads until it restarts", nodes);
         final long terms = ctx.leader().term() - leader.term();
         ctx.measured("newTerms", terms);
         checkGap(ctx, load.longestGapMs(startNs, endNs), TERM_GAP_MS);

@@ -6,8 +6,8 @@ import io.berth.proof.harness.DrillLoad;
 import java.time.Duration;
 
 /**
- * Invocations that are open while nodes fail: runs that are long under way, and some that wait for
- * a function's only slot. All must go on where they were.
+ * Invocations that stay open while nodes fail: long runs, and calls queued for a function's only
+ * slot. All of them must complete afterwards.
  */
 final class OpenWork {
     private static final Duration DEADLINE = Duration.ofSeconds(120);
@@ -21,10 +21,10 @@ final class OpenWork {
     private final DrillLoad waiting;
 
     /**
-     * Starts it and waits until all of it is open.
+     * Starts the invocations and waits until all are running or queued.
      *
-     * @param runTime of the long runs, longer than the failure.
-     * @param slotTime of each of the three that share a slot.
+     * @param runTime the duration of the long runs, which must outlast the failure.
+     * @param slotTime the duration of each of the three calls that share a slot.
      */
     OpenWork(final DrillContext ctx, final Duration runTime, final Duration slotTime) {
         this.ctx = ctx;
@@ -55,23 +55,23 @@ final class OpenWork {
         return ctx.operator().describeFunction(DrillContext.TENANT, name);
     }
 
-    /** Right after the failure: the runs are still known to be under way. */
+    /** Checks, right after the failure, that the nodes still count the long runs as in flight. */
     void checkKnown() {
         final int ended = runs.ended();
         final int inFlight = function(runsFunction).inFlight();
         ctx.measured("runsKnownAfter", inFlight);
-        // A run that ends between the two questions counts in neither.
+        // Read the count again, since a run may have finished between the two queries.
         ctx.check(
                 inFlight >= RUNS - Math.max(ended, runs.ended()),
                 "the runs in flight are still known",
                 "%d of %d, %d have ended".formatted(inFlight, RUNS, runs.ended()));
     }
 
-    /** In the end: every one ran, as if nothing had been. */
+    /** Checks, at the end of the drill, that every invocation ran. */
     void checkDone() {
         runs.stop();
         waiting.stop();
-        ctx.checkRan(runs, RUNS, "the runs in flight end as they would have");
-        ctx.checkRan(waiting, FOR_ONE_SLOT, "what waited gets its turn");
+        ctx.checkRan(runs, RUNS, "the calls in flight complete");
+        ctx.checkRan(waiting, FOR_ONE_SLOT, "the queued calls run");
     }
 }

@@ -9,9 +9,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
 /**
- * A node with a fault: it fails when it places an invocation whose payload has a certain length, in
- * the middle of the entry. The same on every node and at each replay, as a fault of the program
- * would be.
+ * A node with an injected bug: it throws midway through the log entry that places a payload of
+ * {@link #POISON_LENGTH} bytes. Like a real bug, this recurs on every node and on every replay.
  */
 public final class PoisonedNode {
     /** Length in bytes of the payload that cannot be placed. */

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 
 /**
- * The state of all nodes goes back to a backup, once with the operator's word and once without:
- * nothing that was issued since the backup means anything any more (rule 2).
+ * Rolls all nodes back to a backup, once through a restore and once silently, and checks that no ID
+ * or token issued after the backup is valid any more (rule 2).
  */
 public final class RestoreDrill {
     private static final Duration FUNCTION_LIMIT = Duration.ofSeconds(1);
@@ -40,16 +40,12 @@ public final class RestoreDrill {
         cluster = ctx.cluster();
     }
 
-    /**
-     * The drill.
-     *
-     * @param isLostSilently whether the state also goes back without the operator's word.
-     */
+    /** Returns the drill. {@code isLostSilently} adds the rollback that no operator announces. */
     public static Drill of(final boolean isLostSilently) {
         return new Drill(
                 "restore",
-                "all nodes killed and put back to a backup, with and without a word: under a raised"
-                        + " cell epoch no number recurs, and peers' Hellos show a state that went back",
+                "all nodes rolled back to a backup, by a restore and silently: no ID recurs in the"
+                        + " new cluster epoch, and peers reveal a silent rollback",
                 ctx -> {
                     final Path backups = temporary();
                     try {
@@ -65,7 +61,7 @@ public final class RestoreDrill {
                 });
     }
 
-    /** A load under way. */
+    /** Starts a load and returns after it has run for about this many seconds. */
     private DrillLoad load(final int seconds) {
         final DrillLoad load = ctx.load(ctx.shape().withDeadline(CALL_DEADLINE));
         load.awaitMoreEnds(seconds * ctx.settings().ratePerSecond());
@@ -80,7 +76,7 @@ public final class RestoreDrill {
 
     private void restored(final Path backup) {
         final int rate = ctx.settings().ratePerSecond();
-        // Runs under a booking share its token: they are judged by the history.
+        // Booked calls share one token, so only unbooked calls are checked for unique tokens.
         final DrillLoad load = ctx.loggedLoad(ctx.shape().withDeadline(CALL_DEADLINE));
         final DrillLoad booked = load(1);
         new ClusterBackup(cluster, ctx::step).take(backup);
@@ -109,7 +105,7 @@ public final class RestoreDrill {
         final CellEpochInfo now = ctx.operator().cellEpoch();
         ctx.check(
                 now.cellEpoch() == epoch && now.heldFor() == 0,
-                "the cell serves under the new epoch",
+                "the cluster serves in the new epoch",
                 now);
         final List<LoadCall> calls = load.calls().where(call -> call.token() != 0);
         final long ofLostFuture =
@@ -134,7 +130,7 @@ public final class RestoreDrill {
         ctx.measured("givenUpSandboxes", now.givenUpSandboxes());
     }
 
-    // ---- went back without a word
+    // ---- rolled back silently
 
     private void wentBack(final Path backup) {
         new ClusterBackup(cluster, ctx::step).take(backup);
@@ -146,17 +142,14 @@ public final class RestoreDrill {
         cluster.startNodes();
         ctx.leader();
         ctx.newOperator();
-        ctx.await(
-                "a peer to show that the state went back",
-                () -> ctx.operator().cellEpoch().isProvenBack());
+        ctx.await("a peer to reveal the rollback", () -> ctx.operator().cellEpoch().isProvenBack());
         ctx.measured("provenMs", Harness.msSince(startNs));
         final CellEpochInfo proven = ctx.operator().cellEpoch();
         ctx.measured("workerProofs", proven.workerProofs());
         ctx.measured("clientProofs", proven.clientProofs());
         new EpochTool(ctx.operator(), ctx::step).raise(0, null, false);
         final CellEpochInfo raised = ctx.operator().cellEpoch();
-        ctx.check(
-                !raised.isProvenBack(), "after the raise nothing speaks against the state", raised);
+        ctx.check(!raised.isProvenBack(), "raising the epoch clears the rollback alarm", raised);
         awaitOtherWorkers(before);
         ctx.checkAllRan(load(2));
     }
@@ -179,7 +172,7 @@ public final class RestoreDrill {
                                 && incarnations().size() == cluster.workers().size());
         ctx.check(
                 Collections.disjoint(before, incarnations()),
-                "every worker has stopped all and is another incarnation",
+                "every worker has become a new incarnation",
                 "some were kept");
     }
 

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A fault of the program: every node stops at the same entry of the log, and again at each replay.
- * An operator leaves the entry out (rule 32), on two of the nodes first: the third stops there
- * still. With all three everything goes on, and the request of the entry has a certain end.
+ * Makes every node fail at the same log entry, also on replay. An operator then skips the entry
+ * (rule 32) on two nodes, while the third must still fail. Once all three skip it, the cluster must
+ * recover and the entry's request must get a definite outcome.
  */
 public final class SkipEntryDrill {
     private static final String FUNCTION = "poisoned";
@@ -42,11 +42,11 @@ public final class SkipEntryDrill {
         cluster = ctx.start(ctx.newCluster().workers(1).nodeMain(PoisonedNode.class.getName()));
     }
 
-    /** The drill. */
     public static Drill drill() {
         return new Drill(
                 "skip-entry",
-                "all nodes stop at an entry that none can apply; an operator leaves it out and everything goes on",
+                "all nodes stop at a log entry that none can apply: an operator skips it, and the"
+                        + " cluster recovers",
                 ctx -> new SkipEntryDrill(ctx).run());
     }
 
@@ -55,7 +55,7 @@ public final class SkipEntryDrill {
         ctx.createFunction(ctx.name(), Duration.ofSeconds(10));
         ctx.createFunction(FUNCTION, Duration.ofSeconds(10));
         final DrillLoad load = ctx.load(ctx.shape().withDeadline(DEADLINE));
-        // Some good runs, so that the call that comes is placed by its own entry.
+        // Warm up a sandbox, so that the poisoned call is placed by its own log entry.
         final DrillLoad warmUp = ctx.load(ctx.shape(FUNCTION));
         warmUp.awaitMoreEnds(WARM_CALLS);
         warmUp.stop();
@@ -82,7 +82,7 @@ public final class SkipEntryDrill {
         ctx.measured("ranAfter", after.completed());
         ctx.check(
                 after.completed() == after.ended() && after.ended() > 0,
-                "every call that is made once the entry is left out runs",
+                "every call made after the skip runs",
                 "%d of %d did; %s"
                         .formatted(after.completed(), after.ended(), after.rejectedByReason()));
         ctx.checkNoneGone(sandboxes);
@@ -99,7 +99,7 @@ public final class SkipEntryDrill {
                         0);
     }
 
-    /** All nodes stop, are started again, and stop at the same entry. */
+    /** Waits until every node has failed twice, and checks that all failed at the same entry. */
     private FailedEntry stopEverywhere() {
         try (Supervisor supervisor = new Supervisor(cluster, line -> {}).start()) {
             for (final LocalProcess node : cluster.nodes()) {
@@ -126,9 +126,9 @@ public final class SkipEntryDrill {
         cluster.nodes().forEach(node -> node.stop(GRACE));
     }
 
-    /** Two nodes go on without the entry; the one that was not told stops there again. */
+    /** Skips the entry on all nodes but one, and checks that this node fails at it again. */
     private void leaveOutOnTwo(final FailedEntry failed) {
-        ctx.step("the entry is left out on two nodes of %d", cluster.nodes().size());
+        ctx.step("skipping the entry on two nodes of %d", cluster.nodes().size());
         final LocalProcess last = cluster.node(cluster.nodes().size() - 1);
         final long stops = stops(last);
         for (final LocalProcess node : cluster.nodes()) {
@@ -142,7 +142,7 @@ public final class SkipEntryDrill {
             ctx.await(last.name() + " to stop again", () -> stops(last) > stops);
             ctx.check(
                     cluster.node(leader) != last,
-                    "a node that was not told stops at the entry and parts from nobody",
+                    "a node without the skip setting stops and does not diverge",
                     last.name() + " leads");
             endNodes();
         }

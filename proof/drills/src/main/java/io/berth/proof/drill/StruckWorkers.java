@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** Some workers that are struck and come back, as the cell and the callers see it. */
+/** Observes workers that a drill kills or pauses, as the cluster and the callers see them. */
 final class StruckWorkers {
     private static final long MAX_UNTIL_NOTHING_NEW_MS = 3_000;
     private static final long MAX_UNTIL_TOLD_MS = 6_000;
@@ -30,7 +30,7 @@ final class StruckWorkers {
     private final Set<Long> formerIncarnations;
     private final long termBefore;
 
-    /** Of workers that are registered now. */
+    /** The workers must be registered at this point. */
     StruckWorkers(final DrillContext ctx, final List<LocalProcess> processes) {
         this.ctx = ctx;
         names = processes.stream().map(LocalProcess::name).collect(Collectors.toSet());
@@ -46,11 +46,11 @@ final class StruckWorkers {
                 .toList();
     }
 
-    // ---- what the cell says
+    // ---- the cluster's view
 
     /**
-     * Slots of a function that are held by invocations on them, or on none of them. The list comes
-     * in pages: a slot may be in it twice, with one that has ended and the one after it.
+     * Counts a function's busy slots on these workers ({@code isHere}) or on the others. The count
+     * is capped per sandbox, because the paged list may show two successive calls in one slot.
      */
     private long placed(final String function, final boolean isHere) {
         return ctx.operator().listInvocations().stream()
@@ -64,7 +64,7 @@ final class StruckWorkers {
                 .sum();
     }
 
-    /** Waits until a function holds all its slots, some of them on every one of them. */
+    /** Waits until all of a function's slots are busy, some of them on these workers. */
     void awaitRunning(final String function, final int slots) {
         ctx.await(
                 function + " to be at its limit, with runs on " + names,
@@ -76,7 +76,7 @@ final class StruckWorkers {
                                         >= slots);
     }
 
-    /** Waits until a function holds this many slots, on others alone or wherever. */
+    /** Waits for this many busy slots, counting only other workers if {@code elsewhere}. */
     void awaitHeld(final String function, final int slots, final boolean elsewhere) {
         ctx.await(
                 function + " to hold " + slots + " slots" + (elsewhere ? " elsewhere" : ""),
@@ -84,8 +84,8 @@ final class StruckWorkers {
     }
 
     /**
-     * Whoever ran there has been told LOST: the slots stay counted all the same, as it may still be
-     * running there (rule 26), so others can't have all of them.
+     * Checks that a lost worker's slots still count against the function's limit, because their
+     * calls may still be running (rule 26).
      */
     void checkStillCounted(final String function, final int slots) {
         final int lost = ctx.operator().status().sandboxesLost();
@@ -97,12 +97,12 @@ final class StruckWorkers {
                 "%d are, and %d of %d are held elsewhere".formatted(lost, elsewhere, slots));
     }
 
-    /** Waits until all of them are disconnected, then until they are dead or forgotten. */
+    /** Waits until all these workers are disconnected, and then until they are dead or removed. */
     void awaitGone(final long strikeNs) {
-        ctx.await("the workers to be missed", () -> noneIs(WorkerState.ACTIVE));
+        ctx.await("the workers to be disconnected", () -> noneIs(WorkerState.ACTIVE));
         ctx.measured("disconnectedMs", Harness.msSince(strikeNs));
         ctx.await(
-                "the workers to be given up",
+                "the workers to be declared dead",
                 () -> noneIs(WorkerState.ACTIVE) && noneIs(WorkerState.DISCONNECTED));
         ctx.measured("deadMs", Harness.msSince(strikeNs));
     }
@@ -111,17 +111,16 @@ final class StruckWorkers {
         return infos().stream().noneMatch(info -> info.state() == state);
     }
 
-    /** Waits until every one of them is there, whether it was away or not. */
+    /** Waits until all these workers are active, in any incarnation. */
     void awaitActive() {
         ctx.await("the workers to be active", () -> areActive(info -> true));
     }
 
-    /** Waits until every one of them is there again as a new incarnation. */
+    /** Waits until all these workers are active as new incarnations. */
     void awaitBack() {
         ctx.await("the workers to be back", this::areBack);
     }
 
-    /** Whether every one of them is there again as a new incarnation. */
     boolean areBack() {
         return areActive(info -> !formerIncarnations.contains(info.incarnation()));
     }
@@ -141,12 +140,12 @@ final class StruckWorkers {
         return formerIds.contains(call.workerId());
     }
 
-    /** The calls of a load that were lost with one of them. */
+    /** Returns the load's calls that were lost with one of these workers. */
     List<LoadCall> lost(final DrillLoad load) {
         return load.calls().where(call -> call.isLost() && wasPlacedHere(call));
     }
 
-    /** When the last call was placed on one of them, and when the last owner of a run was told. */
+    /** Checks how soon placements on these workers stopped, and how soon callers received LOST. */
     void checkTold(final long strikeNs, final List<DrillLoad> loads) {
         final List<LoadCall> lost = loads.stream().flatMap(load -> lost(load).stream()).toList();
         final long placedMs =
@@ -160,17 +159,17 @@ final class StruckWorkers {
         ctx.measured("lastPlacedThereMs", placedMs);
         ctx.measured("lostToldMs", toldMs);
         ctx.measured("lost", lost.size());
-        // A change of leaders meanwhile takes its time off the balancer's clock.
+        // A leader change delays detection, because the election does not count toward timeouts.
         ctx.measured("newTerms", ctx.cluster().newestTerm() - termBefore);
-        ctx.check(!lost.isEmpty(), "runs are lost", "none was, so nothing was shown");
+        ctx.check(!lost.isEmpty(), "runs are lost", "none was, so the drill proves nothing");
         ctx.checkTime(
                 placedMs <= MAX_UNTIL_NOTHING_NEW_MS,
-                "nothing new is placed there within 3 s",
+                "placements on the workers stop within 3 s",
                 "the last one came after " + placedMs + " ms");
         ctx.checkTime(
                 toldMs <= MAX_UNTIL_TOLD_MS,
-                "LOST is told within 6 s",
-                "the last one was told after " + toldMs + " ms");
+                "callers get LOST within 6 s",
+                "the last got it after " + toldMs + " ms");
     }
 
     private static long latestMs(final LongStream momentsNs, final long strikeNs) {
@@ -178,7 +177,7 @@ final class StruckWorkers {
                 momentsNs.map(ns -> ns - strikeNs).filter(ns -> ns > 0).max().orElse(0));
     }
 
-    /** Every call ran, or was lost with one of them. */
+    /** Checks that every call ran or was lost with one of these workers. */
     void checkRanOrLost(final List<DrillLoad> loads) {
         for (final DrillLoad load : loads) {
             ctx.checkNone(
@@ -188,15 +187,14 @@ final class StruckWorkers {
         }
     }
 
-    /** Those that are back run calls: of a new function, which needs sandboxes in every zone. */
+    /** Checks that the restarted workers run calls of a new function. */
     void checkServe() {
         final String function = ctx.name() + "-after";
         ctx.createFunction(function, Duration.ofSeconds(60));
         final List<Long> ids = infos().stream().map(WorkerInfo::workerId).toList();
         final List<DrillLoad> loads = new ArrayList<>();
         int served = 0;
-        // A worker's first process starts late. By then others may hold a whole load under
-        // bookings.
+        // A worker's first sandbox starts slowly, so other workers may book a whole load. Retry.
         while (served == 0 && loads.size() < MAX_LOADS) {
             // Without a zone, load could keep all calls on the other workers of a busy host.
             final DrillLoad load =
@@ -213,6 +211,6 @@ final class StruckWorkers {
         }
         loads.forEach(DrillLoad::stop);
         ctx.measured("servedByReturned", served);
-        ctx.check(served > 0, "who is back serves again", "nothing ran there");
+        ctx.check(served > 0, "restarted workers run calls", "nothing ran there");
     }
 }

@@ -20,7 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Workers end or stand still, with runs inside. */
+/** Drills that kill or pause workers while calls run on them. */
 public final class WorkerDrills {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -31,7 +31,7 @@ public final class WorkerDrills {
 
     private WorkerDrills() {}
 
-    /** Of a function at its limit: enough for sandboxes on every worker. */
+    /** Returns a concurrency limit that is high enough for sandboxes on every worker. */
     private static int slots(final DrillContext ctx) {
         return SANDBOXES * ctx.settings().perSandbox();
     }
@@ -40,7 +40,7 @@ public final class WorkerDrills {
         return Math.max(1, ctx.settings().ratePerSecond() / 2);
     }
 
-    /** A little more than the slots of a function can serve: it stays at its limit. */
+    /** Starts a load slightly above the function's capacity, which keeps all its slots busy. */
     private static DrillLoad atLimit(
             final DrillContext ctx, final String function, final long runMs) {
         return ctx.load(
@@ -50,28 +50,30 @@ public final class WorkerDrills {
                         .withDeadline(WAITS));
     }
 
-    // ---- they end
+    // ---- workers are killed
 
     /**
-     * A worker is killed, and started again when its slots are free by time alone. Nothing new is
-     * placed there soon after, who waits for a run there is told, and the others serve.
+     * Returns a drill that kills a worker and restarts it after its slots have expired. Placements
+     * on it must stop, its callers must receive LOST, and the other workers must keep serving.
      *
-     * @param timeout of the function that is at its limit; how long its slots stay counted.
+     * @param timeout the saturated function's timeout, for which the lost slots stay counted.
      */
     public static Drill loss(final Duration timeout) {
         return new Drill(
                 "worker-kill",
-                "SIGKILL of a worker with runs inside: nothing new there within 3 s, LOST told"
-                        + " within 6 s, its slots counted while they could run; back, it serves",
+                "SIGKILL of a busy worker: placements stop within 3 s, callers get LOST within 6"
+                        + " s, its slots stay counted until they time out, and it serves after a"
+                        + " restart",
                 ctx -> loss(ctx, 1, timeout, false));
     }
 
-    /** All workers of one of three zones, started again while their slots are counted. */
+    /** Returns a drill that kills a zone's workers and restarts them before slots expire. */
     public static Drill zoneLoss() {
         return new Drill(
                 "zone-loss",
-                "SIGKILL of both workers of one of three zones: nothing new there within 3 s, LOST"
-                        + " told within 6 s, the other zones serve; back, the zone serves",
+                "SIGKILL of both workers in one of three zones: placements stop within 3 s,"
+                        + " callers get LOST within 6 s, other zones serve, and the zone serves"
+                        + " after a restart",
                 ctx -> {
                     ctx.start(ctx.newCluster().workers(2 * ZONES));
                     loss(ctx, 2, Duration.ofSeconds(20), true);
@@ -132,7 +134,7 @@ public final class WorkerDrills {
                         .withRate(halfRate(ctx))
                         .withRunTime(Duration.ofMillis(100));
 
-        // Long enough that what runs there is still running when it is struck.
+        // The runs are long enough to be in progress when the worker is killed.
         final DrillLoad limited =
                 atLimit(ctx, function, Math.min(MAX_RUN_MS, timeout.toMillis() * 4 / 5));
         final List<LocalProcess> victims = busiest(ctx, function, workersOfZone);
@@ -176,11 +178,11 @@ public final class WorkerDrills {
     }
 
     /**
-     * It might have gone on running, cut off: its slots are free after the time limit. Who is back
-     * at its place runs nothing of before: then they are free at once.
+     * Checks how long lost slots stayed counted. A silent worker may still run calls, so its slots
+     * are freed only after the function's timeout. A restarted worker frees them immediately.
      *
-     * @param lost runs at the limit that were lost.
-     * @param heldMs from the worker's death until others had all slots.
+     * @param lost the number of lost calls of the saturated function.
+     * @param heldMs the time from the worker's death until all slots were in use again.
      */
     private static void checkHeld(
             final DrillContext ctx,
@@ -189,11 +191,11 @@ public final class WorkerDrills {
             final Duration timeout,
             final boolean isRestartedAtOnce) {
         ctx.measured("lostAtLimit", lost);
-        ctx.check(lost > 0, "slots are held there when it is struck", "none was");
+        ctx.check(lost > 0, "the worker has busy slots when it is killed", "none was");
         if (isRestartedAtOnce) {
             ctx.checkTime(
                     heldMs < timeout.toMillis(),
-                    "the slots of who is back are free before their time",
+                    "a restarted worker's slots are freed before they time out",
                     "only after " + heldMs + " ms");
         } else if (lost > 0) {
             ctx.check(
@@ -203,30 +205,30 @@ public final class WorkerDrills {
         }
     }
 
-    // ---- one stands still
+    // ---- a worker is paused
 
-    /** Stalls one after the other, all within silence and grace together: nothing is lost. */
+    /** Returns a drill with pauses shorter than silence plus grace period. No call may be lost. */
     public static Drill stallWithinGrace(final Duration... stalls) {
         return new Drill(
                 "worker-stall-short",
-                "SIGSTOP of a worker within its grace, with runs inside: every call runs, nothing"
-                        + " is lost, no sandbox goes, payloads past the lease are refused",
+                "SIGSTOP of a busy worker within its grace period: no call or sandbox is lost, and"
+                        + " payloads are refused while its lease is expired",
                 ctx -> stall(ctx, List.of(stalls), false));
     }
 
     /**
-     * One stall, longer than silence and grace together: its runs are told LOST, it stops all it
-     * held and comes back as a new incarnation.
+     * Returns a drill that pauses a worker beyond its grace period. Its callers must receive LOST,
+     * and it must stop all its sandboxes and register as a new incarnation.
      */
     public static Drill stallPastGrace(final Duration stall) {
         return new Drill(
                 "worker-stall-long",
-                "SIGSTOP of a worker past its grace, with runs inside: LOST told within 6 s; it"
-                        + " stops all it held and comes back as a new incarnation",
+                "SIGSTOP of a busy worker beyond its grace period: callers get LOST within 6 s,"
+                        + " and it stops its sandboxes and rejoins as a new incarnation",
                 ctx -> stall(ctx, List.of(stall), true));
     }
 
-    /** Half of its runs are of a Java function, which goes on where it stood. */
+    /** Pauses a worker that runs synthetic calls and Java calls, which resume where they were. */
     private static void stall(
             final DrillContext ctx, final List<Duration> stalls, final boolean isPastGrace) {
 
@@ -275,7 +277,7 @@ public final class WorkerDrills {
             struck.checkRanOrLost(List.of(once, held));
         } else {
             ctx.measured("refusedPastLease", victim.counter("berth-worker-lease-over"));
-            ctx.check(!struck.areBack(), "it stays the same incarnation", "it is a new one");
+            ctx.check(!struck.areBack(), "the worker keeps its incarnation", "it is a new one");
             ctx.checkNoneGone(sandboxes);
             ctx.checkAllRan(once);
             ctx.checkAllRan(held);
@@ -294,8 +296,8 @@ public final class WorkerDrills {
     }
 
     /**
-     * A process that stood still for longer than its media driver bears ends by itself; whoever
-     * supervises it starts it again.
+     * Waits for a new incarnation. Restarts the worker if the pause exceeded its media driver's
+     * timeout and made it exit, as a supervisor would.
      */
     private static void awaitNewIncarnation(
             final DrillContext ctx, final LocalProcess victim, final StruckWorkers struck) {
@@ -307,8 +309,8 @@ public final class WorkerDrills {
             final long incarnations = victim.counter("berth-worker-incarnations");
             ctx.check(
                     incarnations == 2,
-                    "it comes back as a new incarnation",
-                    "it is its incarnation " + incarnations);
+                    "the worker returns as a new incarnation",
+                    "its incarnation count is " + incarnations);
         } else {
             ctx.cluster().start(victim);
             struck.awaitBack();

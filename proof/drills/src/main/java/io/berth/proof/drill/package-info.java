@@ -1,4 +1,2 @@
-/**
- * Drills: what fails is made to fail on a cluster of real processes, and every promise is checked.
- */
+/** Drills: each injects a fault into a cluster of real processes and checks the guarantees. */
 package io.berth.proof.drill;

@@ -1,23 +1,22 @@
 package io.berth.proof.failover;
 
 /**
- * What an election took from the strike on, in milliseconds; the parts add up to the whole.
+ * The consecutive phases of an election after an injected fault, in milliseconds.
  *
- * @param detectMs until the first node noticed and began an election.
- * @param canvassMs from there until a node was a candidate.
- * @param ballotMs from there until it had won.
- * @param joinMs from there until a follower had joined its log and it led.
- * @param node which leads now.
- * @param term its term.
+ * @param detectMs until the first node started an election.
+ * @param canvassMs from then until a node became a candidate.
+ * @param ballotMs from then until that node won.
+ * @param joinMs from then until a follower had joined its log and it became leader.
+ * @param node the new leader.
  */
 public record ElectionPhases(
         long detectMs, long canvassMs, long ballotMs, long joinMs, int node, long term) {
-    /** From the strike until a node led in a newer term. */
+    /** Returns the time from the fault until a node led in a newer term. */
     public long electionMs() {
         return detectMs + canvassMs + ballotMs + joinMs;
     }
 
-    /** From moments on one clock; one that was not seen (0) is taken to be the next one's. */
+    /** Builds the phases from timestamps. A missed timestamp (0) is replaced by the next one. */
     static ElectionPhases of(
             final long strikeNs,
             final long begunNs,

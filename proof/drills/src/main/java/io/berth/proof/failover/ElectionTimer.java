@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Watches the counters of all nodes, every 2 ms after a strike and every 20 ms else: which terms
- * there were, and how far an election is. On a thread of its own; safe from others.
+ * Times elections by polling all nodes' counters on its own thread, every 2 ms after a fault and
+ * otherwise every 20 ms. Thread safe.
  */
 public final class ElectionTimer implements Runnable, AutoCloseable {
     private static final long OFTEN_MS = 2;
@@ -34,18 +34,17 @@ public final class ElectionTimer implements Runnable, AutoCloseable {
         probes = cluster.nodes().stream().map(NodeProbe::new).toList();
     }
 
-    /** Begins. */
     public ElectionTimer start() {
         thread.start();
         return this;
     }
 
-    /** Terms in which a node was seen to lead, after the first of all. */
+    /** Returns the number of terms in which a leader was seen, not counting the first. */
     public synchronized long terms() {
         return terms;
     }
 
-    /** From now on an election is that of a strike at this time. */
+    /** Starts timing the election that follows a fault injected at {@code atNs}. */
     synchronized void strike(final long atNs) {
         strikeNs = atNs;
         strikeTerm = highestTerm;
@@ -55,12 +54,12 @@ public final class ElectionTimer implements Runnable, AutoCloseable {
         elected = null;
     }
 
-    /** How the election after the strike went; null while no node leads in a newer term. */
+    /** Returns the phases of the election after the fault, or null until there is a new leader. */
     synchronized ElectionPhases elected() {
         return elected;
     }
 
-    /** When that node was first seen to lead, on {@link System#nanoTime()}. */
+    /** Returns the {@link System#nanoTime()} when the new leader was first seen, or the maximum. */
     synchronized long electedNs() {
         return elected == null
                 ? Long.MAX_VALUE

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * A cluster of real processes under open-loop load, of which one node after the other is struck and
- * comes back: what clients see of it, and whether anything is lost.
+ * Kills or pauses one node after another under open-loop load, and measures the effect on clients
+ * and whether any call is lost.
  */
 public final class FailoverBench extends Harness {
     private static final String TENANT = "failover";
@@ -47,7 +47,6 @@ public final class FailoverBench extends Harness {
         this.progress = progress;
     }
 
-    /** Runs it all. */
     public FailoverReport run() {
         final LocalClusterContext context =
                 newCluster()
@@ -56,7 +55,7 @@ public final class FailoverBench extends Harness {
                         .directory(settings.directory())
                         .profile(settings.profile())
                         .workersHaveRoom()
-                        // Five records a call in files: not for runs of half an hour.
+                        // The history takes five records per call, too much for long runs.
                         .records(settings.calm().compareTo(LONGEST_RECORDED) <= 0)
                         .failoverProfile(settings.failoverProfile());
         settings.nodeProperties().forEach(context::nodeProperty);
@@ -112,14 +111,12 @@ public final class FailoverBench extends Harness {
                                 .andThen(series)));
     }
 
-    /**
-     * @return how many new terms the strikes explain.
-     */
+    /** Runs the rounds, and returns the number of elections that the injected faults caused. */
     private long strikeRounds(final BackgroundLoad load, final ElectionTimer watch) {
         final FailoverRounds strikes = new FailoverRounds(settings, this, load, gap, watch);
         for (int i = 1; i <= settings.strikes(); i++) {
             rounds.add(strikes.round(i));
-            // What a node that comes back has to replay grows until then.
+            // Snapshots limit how much log a restarted node must replay.
             if (settings.snapshotEvery() > 0 && i % settings.snapshotEvery() == 0) {
                 step("round %d: took a snapshot in %d ms", i, takeSnapshot());
             }

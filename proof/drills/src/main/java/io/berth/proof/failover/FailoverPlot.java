@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.knowm.xchart.XYChart;
 
-/** How long placements took over time, with the strikes marked. */
+/** Plots placement latency over time, and marks the injected faults. */
 public final class FailoverPlot {
     private static final int WIDTH = 1_800;
     private static final int HEIGHT = 700;
@@ -18,7 +18,6 @@ public final class FailoverPlot {
 
     private FailoverPlot() {}
 
-    /** Draws the picture. */
     public static void write(final Path file, final FailoverReport report) {
         PlotFile.write(file, 1, () -> List.of(chart(report)));
     }

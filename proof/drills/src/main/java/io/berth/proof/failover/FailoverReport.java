@@ -14,16 +14,14 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What came of a fail-over measurement. The keys of {@link #toMap()} are a contract.
+ * The result of a failover measurement. The keys of {@link #toMap()} must stay stable.
  *
- * @param rounds in order.
- * @param tally of all calls.
- * @param open invocations without an end when all was over.
- * @param soundness of the cell, after every round and at the end.
+ * @param open invocations that still had no outcome at the end.
+ * @param soundness the checks of the cluster after every round and at the end.
  * @param warmLost sandboxes that were stopped or died during the rounds.
- * @param spuriousElections terms that no strike explains.
- * @param calmGapMs longest gap in the time without strikes.
- * @param series of placement latencies.
+ * @param spuriousElections elections that no injected fault explains.
+ * @param calmGapMs the longest time without a placement in the period without faults.
+ * @param series placement latencies over time.
  */
 public record FailoverReport(
         FailoverSettings settings,
@@ -38,12 +36,12 @@ public record FailoverReport(
     private static final int HUNDRED = 100;
     private static final int P99 = 99;
 
-    /** Invocations without a certain end. */
+    /** Returns the number of invocations without a known outcome. */
     public long lost() {
         return (long) open + tally.lostEnds();
     }
 
-    /** Gap that {@code percent} of the rounds do not exceed, in milliseconds; 0 without rounds. */
+    /** Returns this percentile of the rounds' gaps in milliseconds, or 0 without rounds. */
     public long gapMs(final int percent) {
         final long[] sorted = rounds.stream().mapToLong(FailoverRound::gapMs).sorted().toArray();
         if (sorted.length == 0) {
@@ -53,12 +51,12 @@ public record FailoverReport(
         return sorted[Math.max(0, rank - 1)];
     }
 
-    /** Whether nothing is lost and all nodes agree. */
+    /** Returns whether all checks passed. */
     public boolean holds() {
         return failedChecks().isEmpty();
     }
 
-    /** What does not hold, as one line. */
+    /** Returns the failed checks as one line. */
     public String complaint() {
         return failedChecks().toText();
     }
@@ -75,7 +73,6 @@ public record FailoverReport(
                 .none(settings.strikes() == 0 ? spuriousElections : 0, "elections without a cause");
     }
 
-    /** The JSON object. */
     public Map<String, Object> toMap() {
         final Map<String, Object> gap = new LinkedHashMap<>();
         gap.put("p50", gapMs(HUNDRED / 2));
@@ -92,7 +89,6 @@ public record FailoverReport(
         return map;
     }
 
-    /** Prints the result for people. */
     public void print(final PrintStream out) {
         out.println();
         if (!rounds.isEmpty()) {
@@ -137,7 +133,7 @@ public record FailoverReport(
         out.println(Machine.describe());
     }
 
-    /** An election is DETECT + CANVASS + BALLOT + JOIN; the first placement comes after it. */
+    /** Prints a row per round. ELECTION is the sum of DETECT, CANVASS, BALLOT and JOIN. */
     public static void printRounds(final List<FailoverRound> rounds, final PrintStream out) {
         TextTable.of(rounds)
                 .column("ROUND", FailoverRound::round)
@@ -160,7 +156,7 @@ public record FailoverReport(
         return round.phases() == null ? "-" : length.apply(round.phases());
     }
 
-    /** As {@code Locale.ROOT} text, for a title. */
+    /** Returns a one-line summary for the plot's title. */
     String title() {
         if (rounds.isEmpty()) {
             return String.format(

@@ -4,22 +4,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one strike did. Times in milliseconds.
+ * The effects of one injected node fault.
  *
- * @param round from 1.
- * @param target leader or follower: the role of the node that was struck.
- * @param node which it was.
- * @param signal what struck it.
- * @param gapMs longest time without a placement while placements were asked for, from the strike to
- *     the end of the round.
- * @param phases what the time until a node led in a newer term was made of; null when the leader
- *     was not struck.
- * @param firstPlacementMs from then to the first placement that a client had; null as above.
- * @param catchUpMs from the start of the struck node, or the end of its stall, until it followed or
- *     led with all of the log.
+ * @param round the round's number, from 1.
+ * @param target the role of the affected node: leader or follower.
+ * @param gapMs the round's longest time in which calls waited but none was placed.
+ * @param phases the phases of the election, or null if the node was a follower.
+ * @param firstPlacementMs from the election to the first placement, or null without an election.
+ * @param catchUpMs from restarting or resuming the node until it had the whole log.
  * @param resent requests that the client sent again.
- * @param digestsEqual whether all nodes had one state afterwards, under load.
- * @param strikeNs when it was struck, on {@link System#nanoTime()}.
+ * @param digestsEqual whether all nodes had the same state afterwards, under load.
+ * @param strikeNs the {@link System#nanoTime()} of the fault.
  */
 public record FailoverRound(
         int round,
@@ -33,12 +28,11 @@ public record FailoverRound(
         long resent,
         boolean digestsEqual,
         long strikeNs) {
-    /** Whether a node led in a newer term because of it. */
     public boolean hasElection() {
         return phases != null;
     }
 
-    /** The JSON object; its keys are a contract. {@code electionMs} is null without an election. */
+    /** Returns the JSON object, whose keys must stay stable. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("round", round);

@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rounds of a fail-over. Each waits for a healthy cluster, strikes a node, measures, has the node
- * come back, and waits until it has caught up with the same state as the others.
+ * Runs failover rounds. Each waits for a healthy cluster, kills or pauses a node, brings it back,
+ * and waits until it has the same state as the other nodes.
  */
 public final class FailoverRounds {
     private static final Duration CALM = Duration.ofSeconds(1);
@@ -26,9 +26,7 @@ public final class FailoverRounds {
     private final ElectionTimer watch;
     private final Random random;
 
-    /**
-     * @param gap hears the ends of the load's calls.
-     */
+    /** {@code gap} must already be receiving the load's finished calls. */
     public FailoverRounds(
             final FailoverSettings settings,
             final Harness harness,
@@ -44,11 +42,7 @@ public final class FailoverRounds {
         random = new Random(settings.seed());
     }
 
-    /**
-     * Does one.
-     *
-     * @param number of the round, from 1.
-     */
+    /** Runs one round. Rounds are numbered from 1. */
     public FailoverRound round(final int number) {
         harness.awaitHealthy();
         harness.await(
@@ -58,7 +52,7 @@ public final class FailoverRounds {
         final int node = target();
         final boolean leads = node == cluster.leader().orElse(-1);
         final LocalProcess process = cluster.node(node);
-        // Strikes must not keep step with heartbeats or ticks.
+        // A random delay keeps the faults out of phase with heartbeats and timer ticks.
         harness.pass(Duration.ofMillis(random.nextInt(MAX_DELAY_MS)));
         final long resentBefore = load.counters().invokesResent();
         watch.strike(System.nanoTime());
@@ -106,7 +100,7 @@ public final class FailoverRounds {
         };
     }
 
-    /** The gap that the strike made ends with it, unless a later one was longer. */
+    /** Returns the time from the election to the gap's end, or 0 if the gap does not span it. */
     private Long firstPlacementMs(final PlacementGap.Gap longest) {
         final long ns = longest.toNs() - watch.electedNs();
         return ns < 0 || longest.fromNs() > watch.electedNs()
@@ -114,9 +108,7 @@ public final class FailoverRounds {
                 : TimeUnit.NANOSECONDS.toMillis(ns);
     }
 
-    /**
-     * @return milliseconds from its start, or the end of its stall, to its having caught up.
-     */
+    /** Restarts or resumes the node, and returns the milliseconds that it took to catch up. */
     private long comeBack(final LocalProcess process, final int node, final long strikeNs) {
         if (settings.signal() == Signal.STOP) {
             harness.pass(settings.stall().minusMillis(Harness.msSince(strikeNs)));

@@ -8,22 +8,18 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What a fail-over measurement does.
+ * The settings of a failover measurement.
  *
- * @param strikes rounds, from 0 on.
+ * @param strikes the number of rounds, each with one injected fault; may be 0.
  * @param signal KILL, TERM or STOP.
- * @param target which node is struck.
- * @param stall how long a node is stopped by STOP.
- * @param snapshotEvery a snapshot is taken after so many rounds, as an operator would have now and
- *     then; 0: never.
- * @param calm time without strikes that is watched after the rounds; zero: none.
- * @param ratePerSecond invocations a second.
- * @param countsResults whether a gap is a time without a result, not without a placement.
- * @param failoverProfile timings of the nodes: default or fast.
- * @param profile threads of the nodes: dev or low-latency.
- * @param seed of the choice of nodes and of the moments of strikes.
- * @param nodeProperties further properties of every node.
- * @param directory where logs and data stay; null: in a temporary directory that goes at the end.
+ * @param stall how long STOP pauses a node.
+ * @param snapshotEvery the number of rounds between snapshots, or 0 for no snapshots.
+ * @param calm how long to watch the cluster without faults after the rounds; may be zero.
+ * @param countsResults whether gaps are measured between results instead of placements.
+ * @param failoverProfile the nodes' failover timeouts: default or fast.
+ * @param profile the nodes' threading profile: dev or low-latency.
+ * @param seed determines which nodes fail, and when.
+ * @param directory where logs and data are kept, or null for a temporary directory.
  */
 public record FailoverSettings(
         int strikes,
@@ -39,20 +35,19 @@ public record FailoverSettings(
         long seed,
         Map<String, String> nodeProperties,
         Path directory) {
-    /** With what is set of the draft. */
     public static FailoverSettings of(final Consumer<Draft> values) {
         return Drafts.filled(FailoverSettings.class, new Draft(), values);
     }
 
-    /** Which node is struck. */
+    /** Which node receives the signal. */
     public enum Target {
         LEADER,
         FOLLOWER,
-        /** Any of them, the leader among them, by the seed. */
+        /** A random node, which may be the leader. */
         ANY
     }
 
-    /** Settings while they are made. */
+    /** A mutable builder for the settings. */
     public static final class Draft {
         public int strikes;
         public Signal signal = Signal.KILL;

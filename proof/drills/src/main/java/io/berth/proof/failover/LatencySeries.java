@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * The worst latency over time, in a bounded number of equal steps: a longer run has longer ones.
- * Safe from several threads.
+ * The worst placement latency in each time step. The step length doubles as the run grows, so that
+ * memory stays bounded. Thread safe.
  */
 final class LatencySeries implements Consumer<LoadCall> {
     private static final int MAX_STEPS = 1 << 14;
@@ -22,7 +22,7 @@ final class LatencySeries implements Consumer<LoadCall> {
         record(call.startNs(), (call.isPlaced() ? call.placedNs() : call.endNs()) - call.startNs());
     }
 
-    /** One invocation waited this long from its intended start on. */
+    /** Records the latency of an invocation that was due at {@code intendedNs}. */
     synchronized void record(final long intendedNs, final long latencyNs) {
         if (startNs == Long.MIN_VALUE) {
             startNs = intendedNs;
@@ -49,12 +49,11 @@ final class LatencySeries implements Consumer<LoadCall> {
         return startNs;
     }
 
-    /** Length of a step. */
     synchronized long stepNs() {
         return stepNs;
     }
 
-    /** Worst latency of each step so far; 0 where there was none. */
+    /** Returns the worst latency of each step, or 0 for a step without invocations. */
     synchronized long[] worstNs() {
         return Arrays.copyOf(worstNs, steps);
     }

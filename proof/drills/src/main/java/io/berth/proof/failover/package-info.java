@@ -1,2 +1,2 @@
-/** Strikes nodes of a cluster under load, and measures what clients see of it. */
+/** Kills or pauses nodes of a cluster under load, and measures the effect on clients. */
 package io.berth.proof.failover;

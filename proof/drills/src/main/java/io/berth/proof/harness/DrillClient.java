@@ -21,11 +21,11 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * A process of callers, for drills that kill it, stop it or cut it off: many sessions over one
- * media driver, an open-loop load, and a {@link DrillClientFile} that outlives it. One argument,
- * the path of its properties file. Calls begin when every session is ready, or after 60 s with
- * those that are. SIGTERM ends it: what is open is waited for within its deadline, then it prints a
- * summary.
+ * A client process that drills kill, pause or partition. It runs an open-loop load over many
+ * sessions and records it in a {@link DrillClientFile}. Its argument is a properties file.
+ *
+ * <p>Calls start when all sessions are ready, or after 60 s. On SIGTERM, the process waits for open
+ * calls until their deadline and prints a summary.
  */
 public final class DrillClient {
     private static final int USAGE = 2;
@@ -106,8 +106,8 @@ public final class DrillClient {
     }
 
     /**
-     * A turn of the driver looks at the streams of all sessions. They stand for as many machines:
-     * on this one their driver is to leave the processors to the cluster.
+     * Idles longer with more sessions, because each driver cycle polls all their streams and would
+     * otherwise take CPU time from the cluster.
      */
     private IdleStrategy idleStrategy() {
         return new BackoffIdleStrategy(

@@ -18,30 +18,30 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a {@link DrillClient} says of itself: a mapped file of counters and one row for each call,
- * read by the drill while the client runs and after it was killed. Times are of {@link
- * System#nanoTime()}, one clock for all processes of this machine. Calls are numbered from 0 in the
- * order in which they are meant to start; call {@code i} is of session {@code i % sessions}.
- * Counters may be written by several threads, each row by one.
+ * A memory-mapped file with a {@link DrillClient}'s counters and one row per call, which a drill
+ * can read even after killing the client. Times are {@link System#nanoTime()} values.
+ *
+ * <p>Calls are numbered from 0 by intended start, and call {@code i} belongs to session {@code i %
+ * sessions}. Counters may have several writer threads, but each row has one.
  */
 public final class DrillClientFile implements AutoCloseable {
-    /** What is counted. */
+    /** The counters in the file's header. */
     public enum Counter {
-        /** Sessions that it runs. */
+        /** The number of sessions that the client runs. */
         SESSIONS,
-        /** Of these, how many the balancer has answered on their current session. */
+        /** Sessions to which the balancer has responded on their current connection. */
         READY,
         /** The newest leadership term that any session has heard of. */
         TERM,
-        /** Sessions that are ready and have heard of that term. */
+        /** Sessions that are ready and know the newest leadership term. */
         FOLLOWING,
         /** Calls made. */
         ASKED,
         /** Calls that have ended. */
         ENDED,
-        /** Ends: the function returned and its result came. */
+        /** Calls that returned a result successfully. */
         COMPLETED,
-        /** Sessions opened, first ones and later ones. */
+        /** Sessions opened, including reconnections. */
         SESSIONS_OPENED,
         /** Attempts to open a session that failed. */
         FAILED_ATTEMPTS,
@@ -49,9 +49,9 @@ public final class DrillClientFile implements AutoCloseable {
         CLIENT_IDS_LOST,
         /** Invokes sent again. */
         INVOKES_RESENT,
-        /** Longest time between two turns of a thread, in nanoseconds. */
+        /** The longest time between two polls of any thread, in nanoseconds. */
         LONGEST_PAUSE_NS,
-        /** When the calls began, 0: not yet. */
+        /** The time at which the load started, or 0 until then. */
         STARTED_NS
     }
 
@@ -75,7 +75,7 @@ public final class DrillClientFile implements AutoCloseable {
         rows = (buffer.capacity() - HEADER_LENGTH) / ROW_LENGTH;
     }
 
-    /** A new file with room for this many calls; it takes no more of the disk than is written. */
+    /** Creates a sparse file with capacity for this many calls. */
     static DrillClientFile create(final Path file, final int calls) {
         try (FileChannel channel =
                 FileChannel.open(
@@ -94,7 +94,7 @@ public final class DrillClientFile implements AutoCloseable {
         }
     }
 
-    /** For reading; empty while there is none. */
+    /** Opens the file for reading, or returns empty if the client has not created it yet. */
     static Optional<DrillClientFile> open(final Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             return channel.size() <= HEADER_LENGTH
@@ -107,7 +107,7 @@ public final class DrillClientFile implements AutoCloseable {
         }
     }
 
-    /** Calls that it has room for. */
+    /** Returns the file's capacity in calls. */
     int rows() {
         return rows;
     }
@@ -154,7 +154,7 @@ public final class DrillClientFile implements AutoCloseable {
         return IntStream.range(0, bound()).filter(this::isAsked).mapToObj(this::call).toList();
     }
 
-    /** With several threads a call may not be made though later ones are. */
+    /** Returns how many rows to scan. Threads fill rows out of order, so this exceeds the count. */
     private int bound() {
         return (int) Math.min(rows, get(Counter.ASKED) + MAX_AHEAD);
     }
@@ -179,7 +179,7 @@ public final class DrillClientFile implements AutoCloseable {
                 1);
     }
 
-    /** How many sessions have had a call placed that was meant to start after a time. */
+    /** Counts the sessions with a placed call whose intended start is {@code sinceNs} or later. */
     public int served(final long sinceNs) {
         final BitSet served = new BitSet();
         final int sessions = (int) get(Counter.SESSIONS);

@@ -13,18 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A {@link DrillClient} beside a local cluster, as its drill sees it. Goes with the cluster. One
- * thread.
- *
- * <pre>{@code
- * DrillClientProcess client =
- *         new DrillClientProcess(cluster, "client-0", ctx.shape("f")).sessions(50).start();
- * client.awaitStarted(Duration.ofSeconds(60));
- * client.process().signal(Signal.KILL);
- * client.calls().get(Counter.ASKED);
- * }</pre>
- */
+/** Starts and observes a {@link DrillClient}, which stops with its cluster. Not thread safe. */
 public final class DrillClientProcess implements AutoCloseable {
     private static final List<String> JVM_OPTIONS =
             List.of("-Xms64m", "-Xmx768m", "-XX:TieredStopAtLevel=1");
@@ -37,10 +26,7 @@ public final class DrillClientProcess implements AutoCloseable {
     private LocalProcess process;
     private DrillClientFile calls;
 
-    /**
-     * @param name {@code client-0}; once in a cluster.
-     * @param shape of its load, over all of its sessions.
-     */
+    /** {@code name} must be unique in the cluster. {@code shape} is the load of all sessions. */
     public DrillClientProcess(
             final LocalCluster cluster, final String name, final LoadShape shape) {
         this.cluster = cluster;
@@ -63,33 +49,33 @@ public final class DrillClientProcess implements AutoCloseable {
         return this;
     }
 
-    /** Sessions, 1 to 1000; 1 by default. */
+    /** Sets the number of sessions, 1 to 1000. The default is 1. */
     public DrillClientProcess sessions(final int count) {
         return set(DrillClientSettings.SESSIONS, count);
     }
 
-    /** Threads that run the sessions, 1 to 16; 1 by default. */
+    /** Sets the number of threads that run the sessions, 1 to 16. The default is 1. */
     public DrillClientProcess threads(final int count) {
         return set(DrillClientSettings.THREADS, count);
     }
 
-    /** It stands for as many machines, and leaves the processors of this one to the cluster. */
+    /** Lowers the process's CPU priority, so that its many sessions do not slow the cluster. */
     public DrillClientProcess lowPriority() {
         lowPriority = true;
         return this;
     }
 
-    /** Request slots of each session; 256 by default. */
+    /** Sets the number of request slots per session. The default is 256. */
     public DrillClientProcess slots(final int count) {
         return set(DrillClientSettings.SLOTS, count);
     }
 
-    /** Where the nodes reach it; found by itself by default. */
+    /** Sets the address at which the nodes reach the client. By default it is detected. */
     public DrillClientProcess egressAddress(final String address) {
         return set(DrillClientSettings.EGRESS_ADDRESS, address);
     }
 
-    /** Starts it; returns at once. */
+    /** Starts the process without waiting for it to be ready. */
     public DrillClientProcess start() {
         final Path status = cluster.directory().resolve(name).resolve("calls");
         set(DrillClientSettings.STATUS_FILE, status);
@@ -123,7 +109,6 @@ public final class DrillClientProcess implements AutoCloseable {
         return calls != null;
     }
 
-    /** The process, to be struck. */
     public LocalProcess process() {
         return process;
     }
@@ -132,24 +117,22 @@ public final class DrillClientProcess implements AutoCloseable {
         return process.isRunning();
     }
 
-    /** What it says of itself; also after its end. */
+    /** Returns the client's counters and calls, which stay readable after it exits. */
     public DrillClientFile calls() {
         if (!isThere()) {
-            throw new CheckFailed(name + " has not said anything: " + process.lastLogLine());
+            throw new CheckFailed(name + " has no status file yet: " + process.lastLogLine());
         }
         return calls;
     }
 
-    /**
-     * Waits for this many more ends of calls. @throws CheckFailed when they do not come in time.
-     */
+    /** Waits until {@code count} more calls finish, or throws {@link CheckFailed} on timeout. */
     public void awaitMoreEnds(final int count, final Duration limit) {
         final long wanted = calls().get(Counter.ENDED) + count;
         Await.until(limit, () -> calls.get(Counter.ENDED) >= wanted || !isRunning());
         final long missing = wanted - calls.get(Counter.ENDED);
         if (missing > 0) {
             throw new CheckFailed(
-                    "%s: %d of %d more ends did not come within %d s; it last said: %s"
+                    "%s: %d of %d calls did not finish within %d s; last log line: %s"
                             .formatted(
                                     name,
                                     missing,
@@ -159,10 +142,7 @@ public final class DrillClientProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * SIGTERM: no further calls, the open ones are waited for. @return calls without an end: must
-     * be 0.
-     */
+    /** Stops the client gracefully and returns the number of calls left without an outcome. */
     public long stop() {
         process.signal(Signal.TERM);
         process.signal(Signal.CONT);
@@ -170,7 +150,7 @@ public final class DrillClientProcess implements AutoCloseable {
         return calls().get(Counter.ASKED) - calls().get(Counter.ENDED);
     }
 
-    /** Lets go of the file of its calls. The process ends with its cluster. */
+    /** Unmaps the file of calls. The process itself stops with its cluster. */
     @Override
     public void close() {
         if (calls != null) {

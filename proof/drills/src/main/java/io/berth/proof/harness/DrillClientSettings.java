@@ -7,23 +7,17 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a {@link DrillClient} does, as its properties file says it. Durations in nanoseconds.
+ * The settings of a {@link DrillClient}, from its properties file.
  *
- * @param ingress client endpoints of the nodes, {@code 0=host:port,…}.
- * @param egressAddress IP literal of this host that the nodes can reach; null: found.
- * @param aeronDir directory of the media driver that it starts.
- * @param statusFile what it writes of itself, see {@link DrillClientFile}.
- * @param historyDir where records of every call go, for the checker; null: nowhere.
- * @param name of this process in the history.
- * @param sessions clients of this process, each with a session and a client id of its own.
- * @param threads that run them, each with its share of the sessions.
- * @param slots request slots of each.
- * @param ratePerSecond calls a second of all together, open loop, the sessions in turn.
- * @param tenant of the function.
- * @param function that it calls.
- * @param runNs run time of each call, in a synthetic function.
- * @param deadlineNs of each call.
- * @param bookings whether its clients book.
+ * @param ingress the nodes' client endpoints, as {@code 0=host:port,…}.
+ * @param egressAddress this host's IP address as the nodes reach it, or null to detect it.
+ * @param statusFile the path of the {@link DrillClientFile}.
+ * @param historyDir where calls are recorded for the history checker, or null to record nothing.
+ * @param name this process's name in the history.
+ * @param sessions the number of clients, each with its own session and client ID.
+ * @param slots the number of request slots per session.
+ * @param ratePerSecond the total open-loop call rate, spread round-robin over the sessions.
+ * @param runNs the run time of each synthetic call.
  */
 public record DrillClientSettings(
         String ingress,
@@ -63,9 +57,7 @@ public record DrillClientSettings(
     private static final int MAX_CALLS = 20_000_000;
     private static final long LONGEST_S = 3_600;
 
-    /**
-     * @throws ConfigurationException with one line that names the key and what is allowed.
-     */
+    /** Reads the file. Throws {@link ConfigurationException} for an invalid or unknown key. */
     static DrillClientSettings load(final Path file) {
         final ProcessProperties properties = ProcessProperties.load(file);
         final String history = properties.text(HISTORY_DIR);
@@ -91,7 +83,7 @@ public record DrillClientSettings(
         return settings;
     }
 
-    /** Most calls that it makes, and for which its status file has room. */
+    /** Returns the maximum number of calls, which is the capacity of the status file. */
     int mostCalls() {
         return (int) Math.min(MAX_CALLS, LONGEST_S * ratePerSecond);
     }

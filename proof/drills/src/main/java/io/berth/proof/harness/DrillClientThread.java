@@ -82,7 +82,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
         generator = new LoadGenerator(new Share(), this);
     }
 
-    /** The calls of its sessions, which take their turns with those of all others. */
+    /** This thread's part of the process's call schedule. */
     private final class Share implements LoadSchedule {
         @Override
         public int size() {
@@ -105,19 +105,19 @@ final class DrillClientThread implements LoadTarget, Runnable {
         }
     }
 
-    /** The number among the calls of all threads of one of its own. */
+    /** Converts the index of one of this thread's calls to its process-wide call number. */
     private int callOf(final int index) {
         return index / sessions.size() * settings.sessions()
                 + first
                 + index % sessions.size() * settings.threads();
     }
 
-    /** Calls begin; until then the sessions are opened and kept. */
+    /** Starts the load. Until then the thread only opens sessions and keeps them alive. */
     void begin() {
         begun = true;
     }
 
-    /** Makes no further calls; what is open is waited for within its deadline. */
+    /** Stops making calls. The thread waits for open calls until their deadline. */
     void stop() {
         stopping = true;
     }
@@ -180,7 +180,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
         sessions.forEach(session -> session.listener(listener));
     }
 
-    /** Callers do not all come in one instant: a client connects with its first turn. */
+    /** Lets only a few sessions connect at a time. A client connects when it is first polled. */
     private void connectMore() {
         if (connecting < sessions.size()) {
             int waiting = 0;
@@ -192,7 +192,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
         }
     }
 
-    /** Adds what has changed of this thread's sessions to the counters of the process. */
+    /** Adds the changes in this thread's session counters to the process-wide counters. */
     private void count() {
         final long[] sums = new long[counted.length];
         sessions.forEach(session -> file.atLeast(Counter.TERM, session.client().leadershipTerm()));
@@ -214,7 +214,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
         }
     }
 
-    /** What the last failed attempt to open a session said, empty: none failed. */
+    /** Returns the error of a failed attempt to open a session, or "" if none failed. */
     String lastFailure() {
         return sessions.stream()
                 .map(session -> session.client().lastFailure())
@@ -223,7 +223,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
                 .orElse("");
     }
 
-    /** Says goodbye for every session; on the thread that ran them, or after it. */
+    /** Closes all sessions. Call on the sessions' thread, or after that thread has exited. */
     @Override
     public void close() {
         CloseHelper.quietCloseAll(sessions);

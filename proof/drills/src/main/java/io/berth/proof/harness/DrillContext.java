@@ -26,7 +26,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** What a drill works with: a harness with loads, and the book of what was checked and measured. */
+/** The harness of one drill, which also starts loads and collects checks and measurements. */
 public final class DrillContext extends Harness {
     /** Tenant of the functions that drills make. */
     public static final String TENANT = "drill";
@@ -61,17 +61,16 @@ public final class DrillContext extends Harness {
         this.name = name;
     }
 
-    /** What the drill is run with. */
     public DrillSettings settings() {
         return settings;
     }
 
-    /** As the drill is called, and the function that it loads. */
+    /** Returns the drill's name, which is also the name of its default function. */
     public String name() {
         return name;
     }
 
-    /** What the cluster is made of by the settings; a drill may add to it before it starts it. */
+    /** Returns a cluster configuration from the settings, which the drill may extend. */
     @Override
     public LocalClusterContext newCluster() {
         return super.newCluster()
@@ -83,23 +82,23 @@ public final class DrillContext extends Harness {
 
     // ---- the load
 
-    /** Makes a synthetic function of {@link #TENANT} without a reservation. */
+    /** Creates a synthetic function of {@link #TENANT} without reserved concurrency. */
     public void createFunction(final String function, final Duration timeout) {
         createFunction(function, timeout, FunctionSettings.NONE_RESERVED);
     }
 
-    /** Makes a synthetic function of {@link #TENANT}. */
+    /** Creates a synthetic function of {@link #TENANT}. */
     public void createFunction(final String function, final Duration timeout, final long reserved) {
         setTenant(TENANT, TENANT_CONCURRENCY);
         createFunction(synthetic(TENANT, function, timeout, reserved, MAX_QUEUED));
     }
 
-    /** Gives each function that is made from now on other code, which does the same. */
+    /** Sets a transformation that gives each later function different code with equal behaviour. */
     public void deployWith(final UnaryOperator<FunctionSettings> code) {
         deployment = code;
     }
 
-    /** The slots of a function with a reservation are probed when the drill is over. */
+    /** Creates the function. With reserved concurrency, its slots are probed after the drill. */
     @Override
     public void createFunction(final FunctionSettings function) {
         super.createFunction(deployment.apply(function));
@@ -111,26 +110,23 @@ public final class DrillContext extends Harness {
         }
     }
 
-    /**
-     * A load on a function of {@link #TENANT} at the rate of the settings: runs of 20 ms, deadlines
-     * of 30 s.
-     */
+    /** Returns the default load for a function: the configured rate, 20 ms runs, 30 s deadlines. */
     public LoadShape shape(final String function) {
         return new LoadShape(
                 TENANT, function, settings.ratePerSecond(), RUN_TIME, DEADLINE, false, true);
     }
 
-    /** The same on the function that is called as the drill. */
+    /** Returns the default load for the function that is named after the drill. */
     public LoadShape shape() {
         return shape(name);
     }
 
-    /** Starts a steady load; the drill stops it, at the latest when it ends. */
+    /** Starts a steady load, which stops at the end of the drill at the latest. */
     public DrillLoad load(final LoadShape shape) {
         return loadInZone(shape, InvokeRequest.ANY_ZONE);
     }
 
-    /** The same with calls that ask for a zone. */
+    /** Starts a steady load whose calls prefer a zone. */
     public DrillLoad loadInZone(final LoadShape shape, final int zone) {
         return load(
                 shape,
@@ -138,7 +134,7 @@ public final class DrillContext extends Harness {
                 zone);
     }
 
-    /** Makes a number of calls at once, a while after its client is connected, and no more. */
+    /** Starts a load that makes {@code count} calls together, {@code delay} after connecting. */
     public DrillLoad batch(final LoadShape shape, final int count, final Duration delay) {
         return load(
                 shape,
@@ -163,7 +159,7 @@ public final class DrillContext extends Harness {
         return load;
     }
 
-    /** Makes the drill's function and loads it. @return once it has run for some seconds. */
+    /** Creates the drill's function, starts a load, and returns after about {@code seconds}. */
     public DrillLoad steadyLoad(final int seconds) {
         createFunction(name, TIMEOUT);
         final DrillLoad load = load(shape());
@@ -171,26 +167,26 @@ public final class DrillContext extends Harness {
         return load;
     }
 
-    /** The same load on another function, through the log: booked calls do not miss a leader. */
+    /** Starts a load without bookings on a separate function, so that every call needs a leader. */
     public DrillLoad loggedLoad(final LoadShape shape) {
         final String function = shape.function() + "-logged";
         createFunction(function, TIMEOUT);
         return load(shape.withFunction(function).withoutBookings());
     }
 
-    // ---- the book
+    // ---- checks and measurements
 
-    /** Something that was measured, with its unit in the key, or seen: a number or a text. */
+    /** Records a number or text for the report. The key includes the unit. */
     public void measured(final String key, final Object value) {
         measured.put(key, value);
         step("  " + key + " = " + value);
     }
 
     /**
-     * Checks a promise; the drill goes on in any case, and fails at its end if one did not hold.
+     * Checks a guarantee. A violation does not stop the drill, but fails it at the end.
      *
-     * @param promise what must hold, in words.
-     * @param seen what is there instead.
+     * @param promise the guarantee, in words.
+     * @param seen the observation to report if the guarantee is violated.
      */
     public void check(final boolean holds, final String promise, final Object seen) {
         checks++;
@@ -199,12 +195,12 @@ public final class DrillContext extends Harness {
         }
     }
 
-    /** Checks a time, or that something rare did not happen, where times are judged. */
+    /** Checks a timing-dependent guarantee. With {@code --measure-only}, only logs a violation. */
     public void checkTime(final boolean holds, final String promise, final Object seen) {
         if (settings.judgesTimes()) {
             check(holds, promise, seen);
         } else if (!holds) {
-            step("not judged here: " + promise + ": " + seen);
+            step("not enforced: " + promise + ": " + seen);
         }
     }
 
@@ -220,7 +216,7 @@ public final class DrillContext extends Harness {
         checkRan(load, load.sent(), "every call runs");
     }
 
-    /** Checks that so many calls ran, of a load that is over. */
+    /** Checks that exactly {@code wanted} calls of a stopped load completed. */
     public void checkRan(final DrillLoad load, final int wanted, final String promise) {
         final LoadTally tally = load.tally();
         check(
@@ -235,29 +231,30 @@ public final class DrillContext extends Harness {
                                 tally.rejectedByReason()));
     }
 
-    /** Checks that there is none of these calls. */
+    /** Checks that the list of calls that violate a guarantee is empty. */
     public void checkNone(final List<LoadCall> wrong, final String promise) {
         check(
                 wrong.isEmpty(),
                 promise,
-                "not so with %d calls, as %s".formatted(wrong.size(), wrong.stream().findFirst()));
+                "violated by %d calls, such as %s"
+                        .formatted(wrong.size(), wrong.stream().findFirst()));
     }
 
-    /** Checks that no sandbox has gone since they were counted. */
+    /** Checks that no sandbox has stopped or died since {@code sandboxes} was created. */
     public void checkNoneGone(final SandboxCount sandboxes) {
         final long gone = sandboxes.gone();
         measured("warmLost", gone);
-        // A run that is cancelled, as at its caller's deadline, ends the sandbox that it shares.
+        // Cancelling a run, as at its caller's deadline, stops a sandbox with several slots.
         final long mayGo =
                 settings.perSandbox() == 1 ? 0 : cluster().sumOfWorkers("berth-worker-cancelled");
-        check(gone <= mayGo, "no warm sandbox goes", gone + " were stopped or died");
+        check(gone <= mayGo, "no warm sandbox is lost", gone + " were stopped or died");
     }
 
-    // ---- what holds in general
+    // ---- invariants of all drills
 
     /**
-     * Checks what must hold at the end of any drill: every call of every load has ended, nothing is
-     * held or waits, nothing was granted twice, no node is in error, one state on all nodes.
+     * Checks the final invariants: every call has an outcome, no slot is held or was granted twice,
+     * no node has errors, and all nodes have the same state.
      */
     void checkSoundness() {
         for (final DrillLoad load : loads) {
@@ -268,7 +265,7 @@ public final class DrillContext extends Harness {
             return;
         }
         final boolean quiet = awaitQuiet(QUIET_LIMIT);
-        check(quiet, "when all have ended no slot is held", operator().status());
+        check(quiet, "no slot is held after all calls finish", operator().status());
         if (quiet) {
             limited.values().forEach(this::probeSlots);
         }
@@ -276,7 +273,7 @@ public final class DrillContext extends Harness {
         checkHistory(isQuiet(operator().status()));
     }
 
-    /** No slot has leaked and none is given too many, whatever anybody counts. */
+    /** Checks that no slot has leaked, by using all slots concurrently. */
     private void probeSlots(final FunctionSettings function) {
         final Duration half = Duration.ofNanos(function.timeoutNs() / 2);
         final SlotProbe.Seen seen;
@@ -297,7 +294,7 @@ public final class DrillContext extends Harness {
                 seen);
     }
 
-    /** Counters that are not there show nothing: that is no promise kept. */
+    /** Checks the counters of workers and nodes. A worker without counters fails the check. */
     private void checkCounters() {
         for (final LocalProcess worker : cluster().workers()) {
             final OptionalLong twice =
@@ -309,23 +306,20 @@ public final class DrillContext extends Harness {
                     "all workers run at the end, and no slot of theirs was granted twice",
                     "%s says %s".formatted(worker.name(), twice));
         }
-        check(haveOneState(), "all nodes have one state", cluster().views());
+        check(haveOneState(), "all nodes have the same state", cluster().views());
         for (final NodeView view : cluster().views()) {
             check(view.running(), "all nodes run at the end", view);
             check(view.internalErrors() == 0, "no node has internal errors", view);
         }
     }
 
-    /** Checks what clients and workers recorded, whatever the balancer counts. */
+    /** Checks the history that clients and workers recorded, independently of the balancer. */
     private void checkHistory(final boolean quiet) {
         final HistoryReport report =
                 HistoryChecker.check(cluster().history().recorded(quiet), CheckerSettings.strict());
         if (report != null) {
             step(report.toText());
-            check(
-                    report.holds(),
-                    "the history of clients and workers keeps every promise",
-                    report.complaint());
+            check(report.holds(), "the recorded history violates no guarantee", report.complaint());
         }
     }
 

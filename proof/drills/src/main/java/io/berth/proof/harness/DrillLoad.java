@@ -9,7 +9,7 @@ import io.berth.proof.load.LoadTally;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** A load of which every call is kept, to be asked about any part of it. */
+/** A background load that keeps every finished call for later queries. */
 public final class DrillLoad extends BackgroundLoad {
     private final CallLog calls;
 
@@ -22,7 +22,7 @@ public final class DrillLoad extends BackgroundLoad {
         this.calls = calls;
     }
 
-    /** Waits until this many more calls have ended. @throws CheckFailed when they do not. */
+    /** Waits until {@code count} more calls finish, or throws {@link CheckFailed} on timeout. */
     public void awaitMoreEnds(final int count) {
         awaitMoreEnds(count, Harness.LIMIT);
     }
@@ -32,17 +32,16 @@ public final class DrillLoad extends BackgroundLoad {
         return calls;
     }
 
-    /** All calls that have ended. */
+    /** Returns the counts and latencies of all finished calls. */
     public LoadTally tally() {
         return calls.tally(call -> true);
     }
 
-    /** Calls meant to start in a window ({@link System#nanoTime()}) that have ended. */
+    /** Returns the tally of finished calls that were due in a {@link System#nanoTime()} window. */
     public LoadTally tally(final long fromNs, final long toNs) {
         return calls.tally(call -> call.startedIn(fromNs, toNs));
     }
 
-    /** As {@link CallLog#longestGapMs}. */
     public long longestGapMs(final long fromNs, final long toNs) {
         return calls.longestGapMs(fromNs, toNs);
     }

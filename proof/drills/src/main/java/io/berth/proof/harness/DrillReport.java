@@ -7,15 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of one drill. The keys of {@link #toMap()} are a contract.
+ * The result of one drill. The keys of {@link #toMap()} must stay stable.
  *
- * @param name of the drill.
- * @param skipped why it did not run; null: it ran.
- * @param seed it was run with.
- * @param seconds it took.
- * @param checks promises that were checked.
- * @param measured numbers and texts by name, units in the names.
- * @param violations promises that did not hold, with what was seen.
+ * @param skipped why the drill did not run, or null if it ran.
+ * @param checks the number of checks made.
+ * @param measured measurements by name; each name includes its unit.
+ * @param violations the violated guarantees, each with what was observed.
  */
 public record DrillReport(
         String name,
@@ -29,23 +26,19 @@ public record DrillReport(
         return new DrillReport(name, reason, seed, 0, 0, Map.of(), List.of());
     }
 
-    /** Keeps the order of what was measured. */
     public DrillReport {
         measured = Collections.unmodifiableMap(new LinkedHashMap<>(measured));
         violations = List.copyOf(violations);
     }
 
-    /** Whether it did not run here. */
     public boolean isSkipped() {
         return skipped != null;
     }
 
-    /** Whether it ran and every promise held. */
     public boolean passed() {
         return !isSkipped() && violations.isEmpty();
     }
 
-    /** The JSON object. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("name", name);

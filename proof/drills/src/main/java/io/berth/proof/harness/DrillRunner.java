@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs drills one after another, each with a cluster of its own or all on one that is shared with
- * them. {@link #close()} ends the one under way, from any thread.
+ * Runs drills one after another, on separate clusters or on a shared cluster. Any thread may call
+ * {@link #close()} to abort the running drill.
  */
 public final class DrillRunner implements AutoCloseable {
     private final DrillSettings settings;
@@ -17,15 +17,12 @@ public final class DrillRunner implements AutoCloseable {
     private DrillContext current;
     private boolean closed;
 
-    /** Every drill with a cluster of its own. @param progress hears lines. */
+    /** Creates a runner that starts a new cluster for every drill. */
     public DrillRunner(final DrillSettings settings, final Consumer<String> progress) {
         this(settings, progress, null);
     }
 
-    /**
-     * @param shared cluster with a leader and registered workers on which drills run that do not
-     *     need one of their own; it stays. Null: none.
-     */
+    /** {@code shared} is a running cluster for drills that need no special cluster, or null. */
     public DrillRunner(
             final DrillSettings settings,
             final Consumer<String> progress,
@@ -35,7 +32,7 @@ public final class DrillRunner implements AutoCloseable {
         this.shared = shared;
     }
 
-    /** Runs one drill and cleans up after it. @return what came of it. */
+    /** Runs one drill and cleans up after it. */
     public DrillReport run(final Drill drill) {
         final Optional<String> reason = drill.obstacle().get();
         if (reason.isPresent()) {

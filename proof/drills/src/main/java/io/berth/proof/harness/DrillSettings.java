@@ -3,20 +3,15 @@ package io.berth.proof.harness;
 import java.nio.file.Path;
 
 /**
- * What drills are run with.
+ * The settings that all drills share.
  *
- * @param failoverProfile fail-over timings of the nodes: default or fast.
- * @param ratePerSecond invocations a second of the load beside the failure.
- * @param seed of what a drill draws at random.
- * @param nodes of the cluster.
- * @param workers of the cluster.
- * @param rounds of a drill that goes on by a schedule drawn from the seed.
- * @param keep each drill keeps its logs and data in a directory of its name under this one; null:
- *     in a temporary directory that goes with it.
- * @param judgesTimes whether a time above its bound fails a drill; not on a machine that does other
- *     work besides: there times are measured only.
- * @param perSandbox calls that a sandbox of each function takes at once.
- * @param transfers whether some calls of its loads go in chunks both ways.
+ * @param failoverProfile the nodes' failover timeouts: default or fast.
+ * @param ratePerSecond the call rate of the background load.
+ * @param rounds the number of random rounds, for drills that draw a schedule from the seed.
+ * @param keep where each drill keeps its logs and data, or null for a temporary directory.
+ * @param judgesTimes whether a missed time limit fails the drill, or is only reported.
+ * @param perSandbox the number of concurrent calls per sandbox.
+ * @param transfers whether some calls have payloads and results large enough to be chunked.
  */
 public record DrillSettings(
         String failoverProfile,
@@ -34,7 +29,6 @@ public record DrillSettings(
         return new DrillSettings("default", 200, 1, 3, 3, 5, null, true, 1, false);
     }
 
-    /** The same with another rate. */
     public DrillSettings withRate(final int perSecond) {
         return new DrillSettings(
                 failoverProfile,
@@ -49,7 +43,6 @@ public record DrillSettings(
                 transfers);
     }
 
-    /** The same with another number of workers. */
     public DrillSettings withWorkers(final int count) {
         return new DrillSettings(
                 failoverProfile,
@@ -64,7 +57,7 @@ public record DrillSettings(
                 transfers);
     }
 
-    /** The same with another number of rounds and another seed. */
+    /** Returns a copy with {@code count} rounds and the seed {@code from}. */
     public DrillSettings withRounds(final int count, final long from) {
         return new DrillSettings(
                 failoverProfile,
@@ -79,7 +72,6 @@ public record DrillSettings(
                 transfers);
     }
 
-    /** The same with times measured and not judged. */
     public DrillSettings withTimesMeasuredOnly() {
         return new DrillSettings(
                 failoverProfile,
@@ -94,7 +86,6 @@ public record DrillSettings(
                 transfers);
     }
 
-    /** The same with large payloads and streams among the calls. */
     public DrillSettings withTransfers() {
         return new DrillSettings(
                 failoverProfile,

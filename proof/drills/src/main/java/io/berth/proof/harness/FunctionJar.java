@@ -8,15 +8,11 @@ import java.nio.file.Path;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
-/** A Java function of ours in a jar of its own, as any other. */
+/** Packages a Java handler class as a jar, so that it is deployed like a user's function. */
 public final class FunctionJar {
     private FunctionJar() {}
 
-    /**
-     * Writes a class that needs no other into a jar.
-     *
-     * @return the code of a function: path of the jar, #, name of the class.
-     */
+    /** Writes a self-contained class into a jar, and returns the code reference "path#class". */
     public static String write(final Path jar, final Class<?> handler) {
         final String entry = handler.getName().replace('.', '/') + ".class";
         try (InputStream in = handler.getResourceAsStream("/" + entry);

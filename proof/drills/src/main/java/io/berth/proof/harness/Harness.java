@@ -34,12 +34,11 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /**
- * A real cell on this machine, and what drills and measurements do with it: start it, make
- * functions, load it, strike it, wait for it, and judge it. Everything that it has started is ended
- * by {@link #close()}, which may come from another thread; all else is of one thread.
+ * Starts a local cluster for drills and benchmarks, injects faults and checks the result. Any
+ * thread may call {@link #close()} to stop everything; the other methods are single-threaded.
  */
 public class Harness implements AutoCloseable {
-    /** How long anything may take that is not measured; what takes longer has failed. */
+    /** The timeout for any step whose duration is not itself being measured. */
     public static final Duration LIMIT = Duration.ofSeconds(120);
 
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(30);
@@ -59,37 +58,30 @@ public class Harness implements AutoCloseable {
     private volatile LocalCluster cluster;
     private volatile boolean closed;
 
-    /**
-     * @param steps hears each step as a line.
-     */
+    /** {@code steps} receives a progress line for each step. */
     public Harness(final Consumer<String> steps) {
         this(steps, null);
     }
 
-    /**
-     * @param running a cluster with a leader and registered workers, which stays; null: none yet.
-     */
+    /** {@code running} is a ready cluster that this harness uses but does not stop, or null. */
     public Harness(final Consumer<String> steps, final LocalCluster running) {
         this.steps = steps;
         cluster = running;
     }
 
-    /** A line of progress, as {@link String#format}. */
+    /** Reports a progress line, formatted with {@link String#format}. */
     public final void step(final String what, final Object... arguments) {
         steps.accept(arguments.length == 0 ? what : String.format(Locale.ROOT, what, arguments));
     }
 
-    // ---- the cell
+    // ---- the cluster
 
-    /** What the cluster is made of, where nobody says more. */
+    /** Returns the default cluster configuration. */
     public LocalClusterContext newCluster() {
         return new LocalClusterContext().records(true);
     }
 
-    /**
-     * Starts a cluster: with a leader, the cell set up and all workers registered. Once, and in
-     * place of one that runs already.
-     */
+    /** Starts a cluster and waits until it is ready. Call only once; replaces a shared cluster. */
     public final LocalCluster start(final LocalClusterContext context) {
         if (hasStarted) {
             throw new IllegalStateException("there is a cluster already");
@@ -100,7 +92,7 @@ public class Harness implements AutoCloseable {
         return cluster;
     }
 
-    /** The cluster; started when there is none yet. */
+    /** Returns the cluster, and starts it first if necessary. */
     public final LocalCluster cluster() {
         return cluster == null ? start(newCluster()) : cluster;
     }
@@ -110,8 +102,9 @@ public class Harness implements AutoCloseable {
     }
 
     /**
-     * Has something end with this, before all that was there already. @throws CheckFailed when this
-     * is closed; it is ended then.
+     * Registers a resource to close with this harness, in reverse order of registration.
+     *
+     * @throws CheckFailed if the harness is already closed, after closing the resource.
      */
     public final <T extends AutoCloseable> T own(final T part) {
         synchronized (parts) {
@@ -124,7 +117,7 @@ public class Harness implements AutoCloseable {
         throw new CheckFailed("stopped");
     }
 
-    /** Has a supervisor keep nodes and workers running from now on. */
+    /** Starts a supervisor that restarts nodes and workers when they exit. */
     public final Supervisor supervise() {
         if (supervisor == null) {
             supervisor = own(new Supervisor(cluster(), steps).start());
@@ -132,7 +125,7 @@ public class Harness implements AutoCloseable {
         return supervisor;
     }
 
-    /** An operator's connection to the cell; stays open over failures and ends by itself. */
+    /** Returns the admin session, which survives failovers and closes with this harness. */
     public final AdminSession operator() {
         if (operator == null) {
             operator = AdminSession.connect(cluster().handle());
@@ -140,14 +133,14 @@ public class Harness implements AutoCloseable {
         return operator;
     }
 
-    /** Another one, where the connection was lost for good. */
+    /** Replaces the admin session, for use after its connection is permanently lost. */
     public final AdminSession newOperator() {
         CloseHelper.quietClose(operator);
         operator = null;
         return operator();
     }
 
-    /** What the cell knows of a worker. */
+    /** Returns the cluster's record of a worker process. */
     public final WorkerInfo worker(final LocalProcess process) {
         return operator().listWorkers().stream()
                 .filter(info -> info.name().equals(process.name()))
@@ -156,17 +149,17 @@ public class Harness implements AutoCloseable {
                         () -> new CheckFailed("no worker " + process.name() + " in the state"));
     }
 
-    /** Sets how many runs a tenant may have at once. */
+    /** Sets a tenant's concurrency limit. */
     public final void setTenant(final String tenant, final int concurrency) {
         RecordedLimits.setTenant(cluster().history().drill(), operator(), tenant, concurrency);
     }
 
-    /** Makes a function, or changes it. */
+    /** Creates or updates a function. */
     public void createFunction(final FunctionSettings settings) {
         RecordedLimits.createFunction(cluster().history().drill(), operator(), settings);
     }
 
-    /** A client for a load, with functions made known; its calls are recorded. */
+    /** Connects a client that can call these functions and records its calls in the history. */
     public final ClientLoadTarget connect(
             final Duration deadline, final String tenant, final List<String> functions) {
         final ClientLoadTarget target =
@@ -177,11 +170,9 @@ public class Harness implements AutoCloseable {
     }
 
     /**
-     * A synthetic function whose sandboxes never go because they idle.
+     * Returns the settings of a synthetic function whose idle sandboxes are kept for a day.
      *
-     * @param timeout time limit of a run.
-     * @param reserved its runs at once, or {@link FunctionSettings#NONE_RESERVED}.
-     * @param maxQueued calls of it that may wait.
+     * @param reserved its reserved concurrency, or {@link FunctionSettings#NONE_RESERVED}.
      */
     public static FunctionSettings synthetic(
             final String tenant,
@@ -201,7 +192,7 @@ public class Harness implements AutoCloseable {
                         });
     }
 
-    /** A small synthetic function of which so many sandboxes are kept started. */
+    /** Returns the settings of a small synthetic function with this provisioned concurrency. */
     public static FunctionSettings provisioned(
             final String tenant, final String name, final int sandboxes) {
         return FunctionSettings.defaults(tenant, name)
@@ -216,41 +207,34 @@ public class Harness implements AutoCloseable {
                         });
     }
 
-    /** Has the cluster take a snapshot. @return how long that took, in milliseconds. */
+    /** Takes a snapshot and returns its duration in milliseconds. */
     public final long takeSnapshot() {
         return (long) new SnapshotTool(cluster()).take(SNAPSHOT_LIMIT, line -> {}).get("tookMs");
     }
 
     // ---- waiting
 
-    /** Whether this was closed: whoever works with it is to give up. */
     public final boolean isClosed() {
         return closed;
     }
 
-    /**
-     * @throws CheckFailed when this was closed.
-     */
     public final void failIfClosed() {
         if (closed) {
             throw new CheckFailed("stopped");
         }
     }
 
-    /** Done again and again while a condition is waited for: short, as showing how far it is. */
+    /** Is called repeatedly during {@link #await}, for example to show progress. Must be quick. */
     protected void whileWaiting() {
         // Nothing by default.
     }
 
-    /** Waits for a condition. @throws CheckFailed when it does not hold in time. */
+    /** Waits up to {@link #LIMIT} for a condition, or throws {@link CheckFailed}. */
     public final void await(final String what, final BooleanSupplier condition) {
         await(LIMIT, () -> what, condition);
     }
 
-    /**
-     * Waits for a condition. @param what it is and how far; asked only when it does not hold in
-     * time. @throws CheckFailed when it does not.
-     */
+    /** Waits for a condition, or throws {@link CheckFailed} with {@code what} in its message. */
     public final void await(
             final Duration limit, final Supplier<String> what, final BooleanSupplier condition) {
         final boolean holds =
@@ -268,7 +252,7 @@ public class Harness implements AutoCloseable {
         }
     }
 
-    /** Lets time pass. @throws CheckFailed when this is closed meanwhile. */
+    /** Sleeps for {@code time}. Throws {@link CheckFailed} if the harness is closed meanwhile. */
     public final void pass(final Duration time) {
         Await.until(time, () -> closed);
         failIfClosed();
@@ -279,12 +263,12 @@ public class Harness implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
     }
 
-    /** The node that leads, once one does. */
+    /** Waits for a leader and returns it. */
     public final NodeView leader() {
         return cluster().view(cluster().awaitLeader(LIMIT));
     }
 
-    /** Waits until a node of a newer term leads. @return the node. */
+    /** Waits for a leader in a term after {@code term}, and returns its node ID. */
     public final int awaitLeaderAfter(final long term) {
         final AtomicInteger leader = new AtomicInteger();
         await(
@@ -299,22 +283,22 @@ public class Harness implements AutoCloseable {
         return leader.get();
     }
 
-    /** Waits until a node leads or follows and has all of the log that any of them has by now. */
+    /** Waits until a node is leader or follower and has all log entries committed so far. */
     public final void awaitCaughtUp(final int node) {
         final long committed = cluster.committed();
         await("node " + node + " to catch up", () -> cluster.isCaughtUp(node, committed));
     }
 
-    /** Waits until all nodes lead or follow and have all that any of them has by now. */
+    /** Waits until every node has caught up with the log. */
     public final void awaitHealthy() {
         IntStream.range(0, cluster().nodes().size()).forEach(this::awaitCaughtUp);
     }
 
-    // ---- striking
+    // ---- fault injection
 
     /**
-     * Sends a signal to processes; what it ends stays down until it is started again. @return when,
-     * on {@link System#nanoTime()}.
+     * Sends a signal to processes and returns its {@link System#nanoTime()}. The supervisor does
+     * not restart processes that are stopped this way.
      */
     public final long strike(final Signal signal, final List<LocalProcess> victims) {
         if (signal == Signal.KILL || signal == Signal.TERM) {
@@ -322,7 +306,7 @@ public class Harness implements AutoCloseable {
         }
         final long strikeNs = System.nanoTime();
         for (final LocalProcess victim : victims) {
-            // The end of a node excuses no call's end, so the history does not hear of it.
+            // The history omits node faults, since they must not excuse any failed call.
             if (!cluster.nodes().contains(victim)) {
                 cluster.history().drill().strike(ProcessKey.of(victim.name()), signal.number());
             }
@@ -331,12 +315,11 @@ public class Harness implements AutoCloseable {
         return strikeNs;
     }
 
-    /** The same for one. */
     public final long strike(final Signal signal, final LocalProcess victim) {
         return strike(signal, List.of(victim));
     }
 
-    /** Kills all nodes at once and waits until they are gone. @return when, as {@link #strike}. */
+    /** Kills all nodes, waits until they exit, and returns the time of the kill. */
     public final long killNodes() {
         final long strikeNs = strike(Signal.KILL, cluster.nodes());
         step("SIGKILL to all nodes");
@@ -346,11 +329,7 @@ public class Harness implements AutoCloseable {
         return strikeNs;
     }
 
-    /**
-     * Starts a node again once its former process has ended, and waits until it has caught up.
-     *
-     * @return how long that took, in milliseconds.
-     */
+    /** Restarts a node after it has exited, and returns the milliseconds it took to catch up. */
     public final long startAgain(final int node) {
         final LocalProcess process = cluster.node(node);
         await(process.name() + " to end", () -> !process.isRunning());
@@ -360,9 +339,9 @@ public class Harness implements AutoCloseable {
         return msSince(startedNs);
     }
 
-    // ---- judging
+    // ---- checks
 
-    /** Waits until no slot is held and nothing waits. @return whether that came. */
+    /** Waits until no call is in flight or queued, and returns false on timeout. */
     public final boolean awaitQuiet(final Duration limit) {
         return Await.until(limit, OFTEN, () -> closed || isQuiet(operator().status()));
     }
@@ -371,10 +350,7 @@ public class Harness implements AutoCloseable {
         return status.inFlight() == 0 && status.queued() == 0;
     }
 
-    /**
-     * Whether all nodes show one state in time. Asks again where no leader was reached: on a busy
-     * machine that is no verdict.
-     */
+    /** Returns whether all nodes have equal digests. Retries while no leader can be reached. */
     public final boolean haveOneState() {
         final long endNs = System.nanoTime() + DIGEST_LIMIT.toNanos();
         while (true) {
@@ -391,10 +367,10 @@ public class Harness implements AutoCloseable {
     }
 
     /**
-     * Judges the cell when all calls have ended.
+     * Checks the cluster's invariants after all calls have finished.
      *
-     * @param quiet whether nothing may be held any more.
-     * @throws CheckFailed when a worker does not run.
+     * @param quiet whether the history must show all slots released.
+     * @throws CheckFailed if a worker is not running.
      */
     public final Soundness judge(final boolean quiet) {
         final boolean digestsEqual = haveOneState();
@@ -408,7 +384,7 @@ public class Harness implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        // Who comes second waits: the JVM may end with him, and would leave processes behind.
+        // A second caller must wait, or the JVM could exit early and leave processes behind.
         synchronized (closing) {
             final List<AutoCloseable> started = new ArrayList<>();
             started.add(operator);
@@ -416,8 +392,7 @@ public class Harness implements AutoCloseable {
                 started.addAll(parts);
                 parts.clear();
             }
-            // A part that fails to close, while its own thread still uses it, keeps no process
-            // alive.
+            // Ignore errors, so that a resource still in use cannot keep other processes alive.
             CloseHelper.quietCloseAll(started);
         }
     }

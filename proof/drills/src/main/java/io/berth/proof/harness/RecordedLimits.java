@@ -9,11 +9,11 @@ import io.berth.worker.history.LimitKind;
 import io.berth.worker.history.LimitPhase;
 import io.berth.worker.history.ProcessKey;
 
-/** Tells a history which limits are in force, so that runs at once can be held against them. */
+/** Records concurrency limits in a history, so that the checker can verify they were respected. */
 public final class RecordedLimits {
     private RecordedLimits() {}
 
-    /** All of the cell as they are now; nothing may be changing them meanwhile. */
+    /** Records all current limits of the cluster. No limit may be changing meanwhile. */
     public static void inForce(final History history, final AdminSession cell) {
         if (history == History.NONE) {
             return;
@@ -37,7 +37,7 @@ public final class RecordedLimits {
         }
     }
 
-    /** Changes the limit of a tenant, and tells when either may have been in force. */
+    /** Changes a tenant's limit, and records the interval in which the change took effect. */
     public static void setTenant(
             final History history, final AdminSession cell, final String tenant, final int limit) {
         final long key = ProcessKey.of(tenant);
@@ -46,7 +46,7 @@ public final class RecordedLimits {
         history.limit(LimitKind.TENANT, key, key, limit, LimitPhase.IN_FORCE);
     }
 
-    /** Creates or changes a function, and tells when either reservation may have been in force. */
+    /** Creates or updates a function, and records when its reserved concurrency took effect. */
     public static void createFunction(
             final History history, final AdminSession cell, final FunctionSettings settings) {
         if (history == History.NONE) {

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How many sandboxes have gone since a moment, by the counters of the workers: those started since
- * then count as well. A worker that was started again meanwhile has lost all of its own.
+ * Counts the sandboxes that stopped or died since a starting point, using the workers' counters.
+ * All sandboxes of a worker that has restarted count as gone.
  */
 public final class SandboxCount {
     private static final String GONE = "berth-worker-sandboxes-gone";
@@ -26,20 +26,12 @@ public final class SandboxCount {
         cluster.workers().forEach(worker -> before.put(worker, read(worker)));
     }
 
-    /**
-     * From now on.
-     *
-     * @throws CheckFailed when a worker does not run, or does not say how many have gone.
-     */
+    /** Starts counting. Throws {@link CheckFailed} if a worker's counters cannot be read. */
     public static SandboxCount of(final LocalCluster cluster) {
         return new SandboxCount(cluster);
     }
 
-    /**
-     * Sandboxes that were stopped or died since then.
-     *
-     * @throws CheckFailed as {@link #of}.
-     */
+    /** Returns the number of sandboxes that stopped or died since {@link #of}. */
     public long gone() {
         return cluster.workers().stream().mapToLong(this::goneOf).sum();
     }

@@ -5,15 +5,14 @@ import io.berth.ops.cluster.Digests;
 import io.berth.proof.output.FailedChecks;
 
 /**
- * What must hold of a cell whatever was done to it.
+ * The results of the checks that a cluster must pass after any fault.
  *
- * @param doubleGranted valid tokens that reached a slot whose earlier token had not ended, over all
- *     workers.
- * @param digestsEqual whether all nodes had one state; null: not known.
- * @param history what clients and workers recorded, checked without any counter; null: nothing.
+ * @param doubleGranted how often any worker received a valid token for a slot that was still busy.
+ * @param digestsEqual whether all nodes had the same state, or null if unknown.
+ * @param history the check of what clients and workers recorded, or null without a history.
  */
 public record Soundness(long doubleGranted, Boolean digestsEqual, HistoryReport history) {
-    /** Adds what does not hold. */
+    /** Adds the failed checks to the list. */
     public FailedChecks addTo(final FailedChecks failedChecks) {
         return failedChecks
                 .none(doubleGranted, "slots were granted twice")

@@ -31,8 +31,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * A process with many workers for synthetic functions. Each is the real worker's agent with a
- * session and ports of its own; they share media drivers and threads in groups.
+ * A process that runs many real worker agents for synthetic functions. Each has its own session and
+ * ports, and each group of workers shares a media driver and a thread.
  */
 public final class SyntheticFleet {
     /** Each worker takes two ports, and a process has a block of 500. */
@@ -43,8 +43,8 @@ public final class SyntheticFleet {
     private static final int ZONES = 3;
 
     /**
-     * Each worker blocks its thread while it connects to a new leader, and longer the more streams
-     * the driver has. In a larger group the others would miss their leases meanwhile.
+     * Workers per thread. Each worker blocks the thread while it connects to a new leader, so in a
+     * larger group the other workers' leases would expire.
      */
     private static final int GROUP_SIZE = 60;
 
@@ -53,10 +53,10 @@ public final class SyntheticFleet {
     /** The fleet stands in for other machines, so it must leave the CPUs to the nodes. */
     private static final long IDLE_MS = 15;
 
-    /** A worker's counters and those of its streams take as much room as this many streams. */
+    /** The driver's counter capacity to reserve per worker, expressed in streams. */
     private static final int STREAMS_PER_WORKER = 32;
 
-    /** Workers of a real fleet do not all start in the same instant either. */
+    /** The delay between worker starts, since a real fleet does not start in one instant either. */
     private static final long START_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private final Path home;
@@ -144,7 +144,7 @@ public final class SyntheticFleet {
                                         .useConductorAgentInvoker(true)
                                         .errorHandler(errorHandler)
                                         .subscriberErrorHandler(errorHandler))) {
-            // The driver gets one turn in a round, not one for each worker.
+            // Workers get a no-op driver, so that the shared driver is not polled once per worker.
             final AgentInvoker noDriver = new AgentInvoker(errorHandler, null, new NoWork());
             final IdleStrategy idle = new SleepingMillisIdleStrategy(IDLE_MS);
             long nextStartNs = startNs;
@@ -169,7 +169,7 @@ public final class SyntheticFleet {
         }
     }
 
-    /** A driver takes only one command in a turn. */
+    /** Polls the driver repeatedly, because it handles only one command per duty cycle. */
     private static void runDriver(final AgentInvoker driver) {
         int turns = 1;
         while (driver.invoke() > 0 && turns < MAX_DRIVER_TURNS) {

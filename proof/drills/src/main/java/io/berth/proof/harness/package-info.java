@@ -1,5 +1,2 @@
-/**
- * What starts a real cell, loads it, strikes it and judges it: for every drill and every
- * measurement.
- */
+/** Starts, loads, disrupts and checks local clusters for all drills and benchmarks. */
 package io.berth.proof.harness;

@@ -11,9 +11,8 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What the media driver of one process is to lose and reorder, and what it has: a small mapped file
- * that the drill writes the first part of and the driver the second, so that it can be changed
- * while the process runs. Any thread may read; each part has one writer.
+ * A memory-mapped file through which a drill sets a running media driver's loss and reorder rates,
+ * and the driver reports its counts. Any thread may read; each field has one writer.
  */
 public final class LossFile implements AutoCloseable {
     private static final int ROW = 64;
@@ -34,7 +33,7 @@ public final class LossFile implements AutoCloseable {
         buffer = new UnsafeBuffer(mapping);
     }
 
-    /** Opens the file, makes it where there is none. */
+    /** Opens the file, and creates it if necessary. */
     public static LossFile open(final Path file) {
         try (FileChannel channel =
                 FileChannel.open(
@@ -52,9 +51,9 @@ public final class LossFile implements AutoCloseable {
         return ROW * kind.ordinal();
     }
 
-    // ---- what is to happen
+    // ---- rates, written by the drill
 
-    /** From the next datagram on. */
+    /** Sets a stream's rates, effective from the next datagram. */
     public void set(final StreamKind kind, final LossRate rate) {
         buffer.putIntVolatile(row(kind) + BURST, rate.burst());
         buffer.putIntVolatile(row(kind) + REORDER, rate.reorderPerMille());
@@ -73,7 +72,7 @@ public final class LossFile implements AutoCloseable {
         return Math.max(1, buffer.getIntVolatile(row(kind) + BURST));
     }
 
-    // ---- what has happened
+    // ---- counts, written by the driver
 
     void countSeen(final StreamKind kind) {
         increment(row(kind) + SEEN);
@@ -96,12 +95,11 @@ public final class LossFile implements AutoCloseable {
         return buffer.getLongVolatile(row(kind) + SEEN);
     }
 
-    /** Those of them that were lost. */
     public long dropped(final StreamKind kind) {
         return buffer.getLongVolatile(row(kind) + DROPPED);
     }
 
-    /** Those that were held back until the next one had passed. */
+    /** Returns the number of datagrams that were held back until the next datagram had passed. */
     public long reordered(final StreamKind kind) {
         return buffer.getLongVolatile(row(kind) + REORDERED);
     }

@@ -3,9 +3,8 @@ package io.berth.proof.loss;
 /**
  * How much of a stream is lost and reordered.
  *
- * @param dropPerMille datagrams lost of a thousand.
- * @param reorderPerMille datagrams of a thousand that are held back until the next one has passed.
- * @param burst datagrams that are lost in a row.
+ * @param reorderPerMille datagrams per thousand that are delayed until the next has passed.
+ * @param burst the number of consecutive datagrams that each loss drops.
  */
 public record LossRate(int dropPerMille, int reorderPerMille, int burst) {
     /** Everything arrives in order. */

@@ -11,13 +11,11 @@ import java.util.List;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Has a media driver lose and reorder what it receives. Aeron makes it by its name, which a system
- * property gives; so any process of Berth can be run with it and knows nothing of it.
+ * Makes a media driver drop and reorder incoming datagrams. Aeron loads this class through a system
+ * property, so any Berth process can use it without code changes.
  */
 public final class LossyEndpointSupplier implements ReceiveChannelEndpointSupplier {
-    /**
-     * System property: the {@link LossFile}, in the working directory if it is no absolute path.
-     */
+    /** The system property with the {@link LossFile}'s path, which may be relative. */
     public static final String FILE_PROPERTY = "berth.drill.loss.file";
 
     /** System property: the seed of the process. */
@@ -26,16 +24,16 @@ public final class LossyEndpointSupplier implements ReceiveChannelEndpointSuppli
     private final LossFile file;
     private long seed;
 
-    /** As Aeron makes it. */
+    /** Aeron calls this constructor by reflection. */
     public LossyEndpointSupplier() {
         file = LossFile.open(Path.of(System.getProperty(FILE_PROPERTY, "loss")));
-        // Processes with the same seed are not to lose in step.
+        // Mix in the directory name, so that processes do not drop datagrams in lockstep.
         seed =
                 Long.getLong(SEED_PROPERTY, 1)
                         ^ ((long) Path.of("").toAbsolutePath().getFileName().hashCode() << 16);
     }
 
-    /** System properties of a JVM whose drivers use it. */
+    /** Returns the JVM options that make a process's media drivers use this supplier. */
     public static List<String> jvmOptions(final String file, final long seed) {
         return List.of(
                 "-D%s=%s"

@@ -14,9 +14,8 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * The network between the processes of a local cluster that were started with {@link
- * #jvmOptions(long)}, and the drivers made {@link #inThisJvm}: how much it loses and reorders, and
- * what it has. One thread.
+ * Controls and counts datagram loss for processes started with {@link #jvmOptions(long)} and for
+ * media drivers created by {@link #inThisJvm}. Not thread safe.
  */
 public final class LossyNetwork implements AutoCloseable {
     private static final String FILE = "loss";
@@ -30,12 +29,12 @@ public final class LossyNetwork implements AutoCloseable {
         this.seed = seed;
     }
 
-    /** What nodes and workers are started with. */
+    /** Returns the JVM options with which nodes and workers must be started. */
     public static List<String> jvmOptions(final long seed) {
         return LossyEndpointSupplier.jvmOptions(FILE, seed);
     }
 
-    /** Of the nodes and workers of a cluster. Loses nothing yet. */
+    /** Returns the network of a cluster's processes, initially without loss. */
     public static LossyNetwork of(final LocalCluster cluster, final long seed) {
         final Path own = cluster.directory().resolve("drill." + FILE);
         final LossyNetwork network = new LossyNetwork(own, seed);
@@ -47,7 +46,7 @@ public final class LossyNetwork implements AutoCloseable {
         return network;
     }
 
-    /** Runs something whose media drivers receive from this network. */
+    /** Runs {@code made} with loss enabled for the media drivers that it starts. */
     public <T> T inThisJvm(final Supplier<T> made) {
         System.setProperty(
                 Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME,
@@ -63,7 +62,7 @@ public final class LossyNetwork implements AutoCloseable {
         }
     }
 
-    /** From now on, everywhere. */
+    /** Sets the loss rate of these streams in all processes. */
     public void set(final Collection<StreamKind> kinds, final LossRate rate) {
         files.forEach(file -> kinds.forEach(kind -> file.set(kind, rate)));
     }
@@ -88,13 +87,9 @@ public final class LossyNetwork implements AutoCloseable {
         CloseHelper.closeAll(files);
     }
 
-    /**
-     * Datagrams by stream, over all processes.
-     *
-     * @param byKind arrived, lost of them, reordered.
-     */
+    /** Datagram counts per stream over all processes, as {arrived, dropped, reordered}. */
     public record Counts(Map<StreamKind, long[]> byKind) {
-        /** What came on top of an earlier count. */
+        /** Returns the increase since an earlier count. */
         public Counts since(final Counts earlier) {
             final Counts since = new Counts(new EnumMap<>(StreamKind.class));
             byKind.forEach(
@@ -114,7 +109,7 @@ public final class LossyNetwork implements AutoCloseable {
             return byKind.get(kind)[1] + byKind.get(kind)[2];
         }
 
-        /** Each stream with what was lost + reordered of how many. */
+        /** Formats each stream as "name dropped+reordered of arrived". */
         @Override
         public String toString() {
             final List<String> parts = new ArrayList<>();

@@ -9,10 +9,7 @@ import java.net.InetSocketAddress;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/**
- * Receives as any endpoint, but loses datagrams by a loss generator of Aeron's kind, and holds some
- * back until the next one of the endpoint has passed.
- */
+/** A receive endpoint that drops some datagrams and delays others until the next has passed. */
 final class LossyReceiveChannelEndpoint extends DebugReceiveChannelEndpoint {
     private static final int MAX_DATAGRAM = 65_536;
 

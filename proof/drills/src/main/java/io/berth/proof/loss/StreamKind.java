@@ -4,7 +4,7 @@ import io.berth.client.transport.PayloadChannels;
 import io.berth.client.transport.StreamPair;
 import io.berth.wire.SessionCredentials;
 
-/** The streams that Berth speaks over, told apart by their stream ids. */
+/** The kinds of Aeron streams that Berth uses, identified by their stream IDs. */
 public enum StreamKind {
     /** Clients and workers to the leader. */
     INGRESS(101),
@@ -27,7 +27,7 @@ public enum StreamKind {
         this.streamId = streamId;
     }
 
-    /** The kind of a stream; null for any other stream, as those of the archive. */
+    /** Returns the kind of a stream, or null for other streams, such as the archive's. */
     static StreamKind of(final int streamId) {
         for (final StreamKind kind : ALL) {
             if (kind.streamId == streamId) {

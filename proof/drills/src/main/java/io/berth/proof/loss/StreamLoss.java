@@ -21,7 +21,7 @@ final class StreamLoss implements LossGenerator {
         random = new SplittableRandom(seed);
     }
 
-    /** Setup frames and measurements, whose stream is not told, arrive. */
+    /** Never drops setup and round-trip measurement frames, which come without a stream ID. */
     @Override
     public boolean shouldDropFrame(
             final InetSocketAddress address, final UnsafeBuffer buffer, final int length) {
@@ -62,7 +62,7 @@ final class StreamLoss implements LossGenerator {
         return random.nextInt(PER_MILLE * burst) < rate;
     }
 
-    /** Whether the next datagram of this stream is to let another one pass. */
+    /** Returns whether to delay this datagram until the following datagram has passed. */
     boolean shouldHold(final int streamId) {
         final StreamKind kind = StreamKind.of(streamId);
         if (kind == null || random.nextInt(PER_MILLE) >= file.reorderPerMille(kind)) {

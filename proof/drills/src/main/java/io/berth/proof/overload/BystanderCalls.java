@@ -10,27 +10,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The calls of those who have done nothing wrong, while another does: how long they take before and
- * meanwhile, from the intended start to the result. One thread.
+ * Compares the latency of well-behaved calls before and during a disturbance by another client or
+ * process. Latency counts from the intended start to the result. Not thread safe.
  */
 final class BystanderCalls {
     private static final int FACTOR = 2;
     private static final long ROOM_MS = 20;
     private static final long WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** What they are promised. */
+    /** The latency guarantee for the well-behaved calls, as the report states it. */
     static final String BOUND =
             "the p99 of others is at most %s times what it was before plus %s ms"
                     .formatted(FACTOR, ROOM_MS);
 
-    /**
-     * Calls of a window.
-     *
-     * @param count of them.
-     * @param p50Us median from the intended start to the end.
-     * @param p99Us 99th percentile.
-     * @param wrong those that did not run as they should.
-     */
+    /** The count and latencies of a window's calls. {@code wrong} counts the failed calls. */
     record Seen(int count, long p50Us, long p99Us, int wrong) {
         private static Seen of(final List<LoadCall> calls) {
             final LatencySummary latency = new LatencySummary();
@@ -42,7 +35,7 @@ final class BystanderCalls {
                     (int) calls.stream().filter(call -> !call.isOk()).count());
         }
 
-        /** Whether it is as normal beside what was before. */
+        /** Returns whether the p99 is within the allowed bound, relative to the earlier window. */
         boolean isNormalBeside(final Seen before) {
             return p99Us <= FACTOR * before.p99Us + TimeUnit.MILLISECONDS.toMicros(ROOM_MS);
         }
@@ -61,11 +54,7 @@ final class BystanderCalls {
     private final long strikeNs;
     private long endNs;
 
-    /**
-     * Lets a calm time pass, after which another begins to do wrong.
-     *
-     * @param load steady, under way.
-     */
+    /** Waits for {@code calm} as a baseline on a running load. The disturbance starts on return. */
     BystanderCalls(final DrillContext ctx, final DrillLoad load, final Duration calm) {
         this.ctx = ctx;
         this.load = load;
@@ -73,17 +62,17 @@ final class BystanderCalls {
         strikeNs = System.nanoTime();
     }
 
-    /** The other has come to its end. */
+    /** Marks the end of the disturbance. */
     void over() {
         endNs = System.nanoTime();
     }
 
-    /** Whether a call ended while the other did wrong. */
+    /** Returns whether the call finished during the disturbance. */
     boolean endedMeanwhile(final LoadCall call) {
         return call.endNs() - strikeNs >= 0 && call.endNs() - endNs < 0;
     }
 
-    /** So many in that time, a second. */
+    /** Converts a count during the disturbance to a rate per second. */
     long perSecond(final long count) {
         return count * TimeUnit.SECONDS.toNanos(1) / (endNs - strikeNs);
     }
@@ -93,21 +82,17 @@ final class BystanderCalls {
                 load.calls().where(call -> call.startedIn(fromNs, toNs) && which.test(call)));
     }
 
-    /** Calls of the calm time. */
+    /** Returns the statistics of the baseline period. */
     Seen before() {
         return between(calmNs, strikeNs, call -> true);
     }
 
-    /** Those of the calls that were meant to start while the other did wrong. */
+    /** Returns the statistics of the matching calls that were due during the disturbance. */
     Seen during(final Predicate<LoadCall> which) {
         return between(strikeNs, endNs, which);
     }
 
-    /**
-     * Checks that nothing beyond the bound was to be seen.
-     *
-     * @param which of the calls are those of others.
-     */
+    /** Checks that the calls selected by {@code which} ran within the bound while disturbed. */
     void check(final Predicate<LoadCall> which) {
         load.stop();
         final Seen before = before().measure(ctx, "before");
@@ -120,12 +105,7 @@ final class BystanderCalls {
                 during.isNormalBeside(before), BOUND, "%s; before: %s".formatted(during, before));
     }
 
-    /**
-     * Checks that all is normal again some time after the other's end, and tells when it was.
-     *
-     * @param after how much later it must be.
-     * @param calm how long is looked from then on.
-     */
+    /** Checks that calls are normal for {@code calm}, starting {@code after} the disturbance. */
     void checkNormal(final Duration after, final Duration calm) {
         load.stop();
         final long normalNs = endNs + after.toNanos();
@@ -142,7 +122,7 @@ final class BystanderCalls {
                 "%s; before: %s".formatted(again, before));
     }
 
-    /** The end of the last window that was not normal, in milliseconds after the other's end. */
+    /** Returns how long after the disturbance the last abnormal window ended. */
     private long normalAfterMs(final Seen before, final Duration length) {
         long lastNs = 0;
         for (long ns = 0; ns < length.toNanos(); ns += WINDOW_NS) {

@@ -28,10 +28,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * A client that no library would be: it asks and asks, and does not read what it is answered, until
- * it does again. One thread.
- */
+/** A misbehaving client that keeps sending requests without reading responses. Not thread safe. */
 final class DeafClient implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Duration OFTEN = Duration.ofMillis(1);
@@ -60,9 +57,7 @@ final class DeafClient implements AutoCloseable {
     private long keptAliveNs;
 
     /**
-     * Connects, and asks for as many request slots as one message can ask about.
-     *
-     * @param slots 1 to 64.
+     * Connects. {@code slots} is the number of request slots, 1 to 64, to fit one resync message.
      */
     DeafClient(final String ingressEndpoints, final int slots) {
         this.slots = slots;
@@ -114,7 +109,7 @@ final class DeafClient implements AutoCloseable {
         }
     }
 
-    /** Says Hello and learns the function's number, as any client does. */
+    /** Sends Hello and resolves the function's ID, as any client does. */
     void introduce(final String tenant, final String function) {
         final ClientHelloEncoder hello =
                 new ClientHelloEncoder()
@@ -130,8 +125,8 @@ final class DeafClient implements AutoCloseable {
                         .correlationId(1)
                         .tenant(tenant)
                         .name(function);
-        awaitSent(() -> offer(resolve.encodedLength()), "a question for the function");
-        await("the function's number", () -> functionId != 0);
+        awaitSent(() -> offer(resolve.encodedLength()), "ResolveFunction");
+        await("the function's ID", () -> functionId != 0);
     }
 
     private void awaitSent(final java.util.function.BooleanSupplier send, final String what) {
@@ -148,11 +143,11 @@ final class DeafClient implements AutoCloseable {
                             return is.getAsBoolean();
                         });
         if (!came) {
-            throw new CheckFailed("the raw client waited in vain for " + what);
+            throw new CheckFailed("the raw client timed out waiting for " + what);
         }
     }
 
-    /** One more request, in the slots by turns; reads nothing. @return whether it left. */
+    /** Sends an Invoke in the next request slot, and returns whether it was sent. */
     boolean ask() {
         final int slot = (int) (asked % slots);
         invoke.wrapAndApplyHeader(buffer, 0, sent)
@@ -175,7 +170,7 @@ final class DeafClient implements AutoCloseable {
         return left;
     }
 
-    /** Asks about all of its slots at once: an answer for each. Reads nothing. */
+    /** Sends a resync for all request slots, which causes one response per slot. Reads nothing. */
     void askForAll() {
         final ClientResyncEncoder resync = new ClientResyncEncoder();
         final ClientResyncEncoder.RequestsEncoder requests =
@@ -188,7 +183,7 @@ final class DeafClient implements AutoCloseable {
         }
     }
 
-    /** Keeps its session, reads nothing. */
+    /** Sends a keep-alive if one is due. Reads nothing. */
     void keepAlive() {
         final long nowNs = System.nanoTime();
         if (nowNs - keptAliveNs >= KEEP_ALIVE_NS && session.sendKeepAlive()) {
@@ -196,12 +191,12 @@ final class DeafClient implements AutoCloseable {
         }
     }
 
-    /** Requests that left. */
+    /** Returns the number of Invoke requests sent. */
     long asked() {
         return asked;
     }
 
-    /** Answers that it is owed by now, and more. */
+    /** Returns the minimum number of responses that the requests so far have caused. */
     long owed() {
         return asked + questions;
     }
@@ -211,7 +206,7 @@ final class DeafClient implements AutoCloseable {
         return heard;
     }
 
-    /** Listens again, and asks about everything. @return whether it is answered. */
+    /** Resumes reading, sends a resync, and returns whether the balancer responds. */
     boolean listens() {
         Await.until(
                 LIMIT,
@@ -233,7 +228,7 @@ final class DeafClient implements AutoCloseable {
                 });
     }
 
-    /** Says goodbye, so that what it holds is let go at once. */
+    /** Sends Goodbye, so that the balancer releases the client's slots immediately. */
     @Override
     public void close() {
         final ClientGoodbyeEncoder goodbye =

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** One of many does not do its part; the others must notice nothing. */
+/** Drills in which one tenant, client or process misbehaves and must not affect the others. */
 public final class NeighbourDrills {
     private static final int WARM_UP_S = 2;
     private static final String FLOODER = "drill-flood";
@@ -32,10 +32,10 @@ public final class NeighbourDrills {
     private static final Duration WORKER_STOPPED = Duration.ofMillis(400);
     private static final Duration WORKER_RUNNING = Duration.ofMillis(100);
 
-    /** A call there meets some stops: placement, payload, run and result may each wait for one. */
+    /** The most pauses that one call can hit: placement, payload, run and result may each wait. */
     private static final int MAX_STOPS = 5;
 
-    /** With what it takes to say so, less than the heartbeat timeout of every profile. */
+    /** Shorter than every profile's heartbeat timeout, even with the time to send the signals. */
     private static final Duration NODES_STOPPED = Duration.ofMillis(120);
 
     private static final Duration NODES_RUNNING = Duration.ofMillis(30);
@@ -43,7 +43,7 @@ public final class NeighbourDrills {
 
     private NeighbourDrills() {}
 
-    /** Another tenant with its own limits, and a function of it that is called as the drill. */
+    /** Creates a tenant with these limits and one function that is named after the drill. */
     private static void createTenant(
             final DrillContext ctx,
             final String tenant,
@@ -60,7 +60,7 @@ public final class NeighbourDrills {
                         maxQueued));
     }
 
-    /** Has processes stand still and run in turns. @return how often one was stopped. */
+    /** Pauses and resumes the processes repeatedly, and returns the total number of pauses. */
     private static int stutter(
             final DrillContext ctx,
             final List<LocalProcess> processes,
@@ -68,7 +68,7 @@ public final class NeighbourDrills {
             final Duration running,
             final Duration time) {
         ctx.step(
-                "%s: %d ms running, %d ms standing still, in turns, for %d s",
+                "%s: alternately running %d ms and paused %d ms, for %d s",
                 processes.stream().map(LocalProcess::name).toList(),
                 running.toMillis(),
                 stopped.toMillis(),
@@ -91,17 +91,14 @@ public final class NeighbourDrills {
     // ---- a tenant calls too much
 
     /**
-     * A tenant calls ten times as much as its limit lets run. It gets its share, the rest of it is
-     * refused, and others notice nothing.
-     *
-     * @param calm before the flood.
-     * @param flood length of it.
+     * Returns a drill in which a tenant calls at ten times its limit, after a baseline of {@code
+     * calm}. It must get its share, its excess must be rejected, and others must be unaffected.
      */
     public static Drill flood(final Duration calm, final Duration flood) {
         return new Drill(
                 "flood",
-                "a tenant calls 10 times as much as its limit lets run: it gets its share and no"
-                        + " more, others notice nothing",
+                "a tenant calls at 10 times its limit: it gets only its share, and other tenants"
+                        + " are unaffected",
                 ctx -> flood(ctx, calm, flood));
     }
 
@@ -137,10 +134,10 @@ public final class NeighbourDrills {
         ctx.measured("floodSent", flooding.sent());
         ctx.measured("floodRanPerS", perSecond);
         ctx.measured("floodRefused", refused);
-        ctx.check(refused > 0, "what is too much is refused", "nothing was");
+        ctx.check(refused > 0, "excess calls are rejected", "nothing was");
         ctx.checkTime(
                 100 * perSecond >= LEAST_SHARE_PERCENT * share,
-                "who floods gets at least " + LEAST_SHARE_PERCENT + " % of what its limit lets run",
+                "the flooding tenant gets at least " + LEAST_SHARE_PERCENT + " % of its share",
                 "%d a second of %d".formatted(perSecond, share));
         others.check(call -> true);
         watch.check(FLOOD_QUEUED + others.before().count());
@@ -149,18 +146,15 @@ public final class NeighbourDrills {
     // ---- a client does not read
 
     /**
-     * A client asks and does not read its answers. They wait in the part of the outbox that one
-     * session may have, the oldest are dropped; its session stays, others notice nothing, and when
-     * it listens again it can ask for what it missed.
-     *
-     * @param calm before it is deaf.
-     * @param deaf how long it is.
+     * Returns a drill in which a client stops reading responses, after a baseline of {@code calm}.
+     * The leader must drop the oldest responses beyond the session's outbox quota, keep the
+     * session, serve other clients normally, and respond once the client reads again.
      */
     public static Drill deafClient(final Duration calm, final Duration deaf) {
         return new Drill(
                 "deaf-client",
-                "a client asks and does not read its answers: they wait in its part of the outbox,"
-                        + " the oldest go, others notice nothing; when it listens again it is answered",
+                "a client stops reading responses: the oldest are dropped, other clients are"
+                        + " unaffected, and it gets responses when it reads again",
                 ctx -> deafClient(ctx, calm, deaf));
     }
 
@@ -168,35 +162,38 @@ public final class NeighbourDrills {
             final DrillContext ctx, final Duration calm, final Duration deaf) {
         final String tenant = "drill-deaf";
         createTenant(ctx, tenant, 8, DEAF_QUEUED);
-        // Before the client is there: a long calm outlasts the session of one that says nothing.
+        // Take the baseline first, because a silent client's session would time out during it.
         final BystanderCalls others = new BystanderCalls(ctx, ctx.steadyLoad(WARM_UP_S), calm);
         try (DeafClient client = new DeafClient(ctx.cluster().ingress(), DEAF_SLOTS)) {
             client.introduce(tenant, ctx.name());
             final QueueWatch watch = new QueueWatch(ctx);
             ctx.step(
-                    "a client asks %d times a second, and about all its requests %d times, and reads nothing",
+                    "a client sends %d calls and %d resyncs a second, and reads nothing",
                     ASKS_PER_S, QUESTIONS_PER_S);
             final long heard = client.heard();
             beDeaf(client, watch, deaf);
             others.over();
             ctx.measured("deafAsked", client.asked());
             ctx.measured("deafOwed", client.owed());
-            ctx.check(client.heard() == heard, "it is deaf", "it heard " + client.heard());
+            ctx.check(
+                    client.heard() == heard,
+                    "the client reads nothing",
+                    "it heard " + client.heard());
             if (watch.wasElection()) {
-                ctx.step("  another node leads, which the deaf one can't know: not judged");
+                ctx.step("  the leader changed unnoticed by the client: not checked");
             } else {
                 watch.checkOutboxOfOne();
                 ctx.check(
                         client.listens(),
-                        "when it listens again it is answered",
-                        "it heard no answer to what it asked");
+                        "the client gets responses when it reads again",
+                        "it got none");
             }
             others.check(call -> true);
             watch.check(DEAF_QUEUED + DEAF_SLOTS + ctx.settings().ratePerSecond());
         }
     }
 
-    /** The looks are short and seldom, so one thread does both. */
+    /** Sends requests and samples the queues on one thread, since sampling is quick and rare. */
     private static void beDeaf(
             final DeafClient client, final QueueWatch watch, final Duration deaf) {
         final long startNs = System.nanoTime();
@@ -224,17 +221,14 @@ public final class NeighbourDrills {
     // ---- a worker is slow
 
     /**
-     * A worker that is slow in everything: its process gets the processor for a fifth of the time,
-     * in turns. It is not given up, its calls take longer, and those on other workers do not.
-     *
-     * @param calm before the worker is slow.
-     * @param slow how long it is.
+     * Returns a drill in which a worker runs only a fifth of the time, after a baseline of {@code
+     * calm}. It must not be declared dead, and calls on other workers must not slow down.
      */
     public static Drill slowWorker(final Duration calm, final Duration slow) {
         return new Drill(
                 "slow-worker",
-                "a worker gets the processor for a fifth of the time: its calls take longer and"
-                        + " none is lost, calls on other workers notice nothing",
+                "a worker runs only a fifth of the time: its calls slow down but none is lost, and"
+                        + " other workers' calls are unaffected",
                 ctx -> slowWorker(ctx, calm, slow));
     }
 
@@ -252,28 +246,24 @@ public final class NeighbourDrills {
         final BystanderCalls.Seen there =
                 others.during(call -> call.workerId() == info.workerId()).measure(ctx, "there");
         final long mostMs = MAX_STOPS * WORKER_STOPPED.plus(WORKER_RUNNING).toMillis();
-        ctx.check(there.wrong() == 0, "every call there runs", there);
+        ctx.check(there.wrong() == 0, "every call on the slow worker runs", there);
         ctx.checkTime(
                 there.p99Us() <= mostMs * 1_000,
                 "calls there take at most " + mostMs + " ms",
                 there);
         ctx.check(
                 ctx.worker(victim).incarnation() == info.incarnation(),
-                "it is not given up",
+                "the worker is not declared dead",
                 "it is a new incarnation");
         watch.check(Long.MAX_VALUE);
     }
 
-    // ---- somebody else uses the machine
+    // ---- the nodes are short of CPU
 
     /**
-     * All nodes get too little of the processors for a while, under load, as on a machine that
-     * somebody else uses. What piles up then, and what is asked again because it was late, must not
-     * be a load that keeps the cluster slow when the processors are back: a metastable failure (N.
-     * Bronson et al., HotOS 2021).
-     *
-     * @param calm before and after.
-     * @param disturbed how long it lasts.
+     * Returns a drill that starves all nodes of CPU under load. The backlog and retries must not
+     * keep the cluster slow afterwards, which would be a metastable failure (N. Bronson et al.,
+     * HotOS 2021). Latency is measured for {@code calm} before and after.
      */
     public static Drill disturbed(final Duration calm, final Duration disturbed) {
         return new Drill(
@@ -286,7 +276,7 @@ public final class NeighbourDrills {
 
     private static void disturbed(
             final DrillContext ctx, final Duration calm, final Duration disturbed) {
-        // Where elections are held, a node may give up and is to be started again.
+        // A node may exit during an election, and must then be restarted.
         ctx.supervise();
         final DrillLoad load = ctx.steadyLoad(WARM_UP_S);
         final BystanderCalls others = new BystanderCalls(ctx, load, calm);
@@ -298,10 +288,10 @@ public final class NeighbourDrills {
         ctx.pass(NORMAL_AFTER.plus(calm));
         ctx.measured("stops", stops);
         ctx.measured("elections", ctx.cluster().newestTerm() - term);
-        // A turn takes about 200 ms.
+        // One cycle of pausing and resuming takes about 200 ms.
         ctx.check(
                 stops >= disturbed.toSeconds() * nodes.size(),
-                "nodes stand still again and again",
+                "the nodes are paused repeatedly",
                 stops + " stops");
         others.checkNormal(NORMAL_AFTER, calm);
         ctx.checkAllRan(load);

@@ -18,15 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Three times what can be sustained, for a while, then half of it again. Of the balancer: what it
- * sustains on this machine is found first. Of a fleet: its slots over the run time. What is too
- * much must be refused in time and with reasons, and all must be as before soon after.
+ * Applies three times the sustainable load of the balancer or of a function's slots, then half of
+ * that load. Excess calls must be rejected in time with a reason, and latency must recover soon.
  */
 public final class OverloadDrill {
     private static final int TIMES = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** A payload that left just before the deadline of its call: one in so many may. */
+    /** One call in this many may end UNKNOWN, as its payload was sent just before its deadline. */
     private static final int UNKNOWN_IN = 1_000;
 
     private static final Duration DEADLINE = Duration.ofSeconds(2);
@@ -44,7 +43,7 @@ public final class OverloadDrill {
     private static final double LEAST_COMPLETED = 0.99;
     private static final long MAX_P99_US = TimeUnit.MILLISECONDS.toMicros(100);
 
-    /** Words that say what was too much, or that its time was over. */
+    /** The acceptable rejection reasons: an exceeded limit or an expired deadline. */
     private static final Set<EndReason> REASONS =
             Set.of(
                     EndReason.DEADLINE,
@@ -60,14 +59,14 @@ public final class OverloadDrill {
 
     private OverloadDrill() {}
 
-    /** More decisions a second than this machine makes, which is found first. */
+    /** Returns a drill that finds the balancer's highest call rate and then exceeds it. */
     public static Drill ofBalancer(final Duration overload) {
         return new Drill(
                 "overload",
                 "3 times as many calls as the balancer sustains on this machine, then normal again:"
                         + " refused in time with reasons, nothing lost, normal within 5 s",
                 ctx -> {
-                    // Where elections are held after all, a node may give up.
+                    // If overload causes an election, a node may exit and need a restart.
                     ctx.supervise();
                     ctx.createFunction(ctx.name(), TIMEOUT);
                     final LoadShape shape =
@@ -77,7 +76,7 @@ public final class OverloadDrill {
                 });
     }
 
-    /** More runs than a function has slots for. */
+    /** Returns a drill that sends more calls than a function's slots can run. */
     public static Drill ofSlots(final Duration calm, final Duration overload) {
         return new Drill(
                 "overload-slots",
@@ -129,7 +128,7 @@ public final class OverloadDrill {
         final List<LoadCall> all =
                 Stream.of(extra, usual).flatMap(load -> load.calls().all().stream()).toList();
         checkRefusals(ctx, all, watch.wasElection());
-        // What is too much must not keep it from what it can do.
+        // The excess load must not collapse the throughput.
         final long served =
                 others.perSecond(
                         all.stream()
@@ -138,7 +137,7 @@ public final class OverloadDrill {
         ctx.measured("servedPerS", served);
         ctx.checkTime(
                 100 * served >= (long) leastPercent * sustainable,
-                "meanwhile at least " + leastPercent + " % of what can be sustained is served",
+                "under overload at least " + leastPercent + " % of the sustainable rate is served",
                 "%d a second of %d".formatted(served, sustainable));
         others.checkNormal(NORMAL_AFTER, calm);
         watch.check(maxQueued);
@@ -164,18 +163,18 @@ public final class OverloadDrill {
                                         call.end() != ClientEnd.NOT_RUN
                                                 || !isReason(call.reason(), wasElection))
                         .toList(),
-                "what is refused is told why");
+                "every rejection has a valid reason");
         ctx.checkTime(
                 unknown * UNKNOWN_IN <= calls.size(),
-                "of a thousand calls at most one ends without a word of its run",
+                "at most one call in a thousand has an unknown outcome",
                 "%d of %d: %s".formatted(unknown, calls.size(), ends));
         ctx.checkTime(
                 lateMs <= LATE.toMillis(),
-                "what is refused is refused in time",
+                "rejections arrive in time",
                 "a call ended " + lateMs + " ms after its deadline");
     }
 
-    /** While no node leads, that is the reason. */
+    /** Returns whether a rejection reason is acceptable; UNAVAILABLE requires an election. */
     private static boolean isReason(final EndReason reason, final boolean wasElection) {
         return REASONS.contains(reason) || wasElection && reason == EndReason.UNAVAILABLE;
     }
@@ -183,9 +182,8 @@ public final class OverloadDrill {
     // ---- what can be sustained
 
     /**
-     * Finds what the balancer sustains on this machine, with the load's own client, workers and
-     * all: the highest rate, of those tried, at which nearly all calls complete and none waits
-     * long. Rates are doubled until one is too much, then the place between is halved some times.
+     * Finds the highest rate at which nearly all calls complete with low latency on this machine.
+     * Doubles the rate until it is too high, then bisects.
      */
     private static int sustainable(final DrillContext ctx, final LoadShape shape) {
         isSustained(ctx, shape.withRate(FIRST_RATE));
@@ -209,7 +207,7 @@ public final class OverloadDrill {
         return Math.max(FIRST_RATE, good);
     }
 
-    /** The first third of the time is left out. */
+    /** Runs the load and returns whether it was sustained, ignoring the first third as warm-up. */
     private static boolean isSustained(final DrillContext ctx, final LoadShape shape) {
         final LoadTally tally;
         final long fromNs;

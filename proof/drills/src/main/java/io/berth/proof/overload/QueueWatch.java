@@ -11,17 +11,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Looks at everything that could grow while there is too much: the cell's queue, what the nodes
- * hold back for slow sessions, memory of nodes and workers, terms. One thread.
+ * Tracks what could grow under overload: the call queue, the nodes' outboxes, process memory and
+ * the number of elections. Not thread safe.
  */
 final class QueueWatch {
     private static final Duration EVERY = Duration.ofMillis(250);
     private static final int STATUS_EVERY = 4;
 
-    /** Messages that a node holds back over all sessions; {@code berth.outbox.messages}. */
+    /** A node's outbox capacity over all sessions, as set by {@code berth.outbox.messages}. */
     private static final int OUTBOX = 4_096;
 
-    /** Heaps are limited to 256 MB; they may fill, and the machine's own parts grow a little. */
+    /** Allows a 256 MB heap to fill, plus some growth of the JVM's native memory. */
     private static final long MAX_GROWTH_KB = 320 * 1_024;
 
     private static final String DROPPED = "berth-outbox-dropped";
@@ -37,7 +37,6 @@ final class QueueWatch {
     private long slowestStatusMs;
     private int statusMissed;
 
-    /** From now on. */
     QueueWatch(final DrillContext ctx) {
         this.ctx = ctx;
         ctx.cluster().processes().forEach(one -> memoryBeforeKb.put(one, memoryKb(one)));
@@ -45,7 +44,7 @@ final class QueueWatch {
         droppedBefore = sumOfNodes(DROPPED);
     }
 
-    /** What is the process's alone, heap and all else. */
+    /** Returns the process's private memory, including its heap. */
     private static long memoryKb(final LocalProcess process) {
         return process.identity()
                 .map(identity -> new ProcFiles(identity.pid()).status().anonymous() >> 10)
@@ -56,7 +55,7 @@ final class QueueWatch {
         return ctx.cluster().nodes().stream().mapToLong(node -> node.counter(label)).sum();
     }
 
-    /** Looks on for a while. */
+    /** Samples repeatedly for {@code time}. */
     void watch(final Duration time) {
         final long endNs = System.nanoTime() + time.toNanos();
         for (int turn = 0; System.nanoTime() - endNs < 0; turn++) {
@@ -70,7 +69,7 @@ final class QueueWatch {
         ask();
     }
 
-    /** Looks once; asks nothing of the cell. */
+    /** Samples outboxes and memory once, without querying the cluster. */
     void look() {
         for (final LocalProcess node : ctx.cluster().nodes()) {
             mostWaiting = Math.max(mostWaiting, node.counter("berth-outbox-waiting"));
@@ -92,29 +91,25 @@ final class QueueWatch {
         slowestStatusMs = Math.max(slowestStatusMs, Harness.msSince(askedNs));
     }
 
-    /** Whether a term has begun since the watch did. */
+    /** Returns whether an election was held since this watch was created. */
     boolean wasElection() {
         return ctx.cluster().newestTerm() != termBefore;
     }
 
-    /** Checks what nodes hold back and drop when one session takes nothing. */
+    /** Checks that the outbox of a session that reads nothing is bounded and drops messages. */
     void checkOutboxOfOne() {
         final long dropped = sumOfNodes(DROPPED) - droppedBefore;
         ctx.check(
                 mostWaiting > 0 && dropped > 0,
-                "its answers wait and the oldest go",
+                "responses are queued and the oldest are dropped",
                 "%d waited, %d were dropped".formatted(mostWaiting, dropped));
         ctx.check(
                 mostWaiting <= OUTBOX / 4,
-                "what waits for one session is bounded",
+                "one session's outbox is bounded",
                 "%d messages, %d may".formatted(mostWaiting, OUTBOX / 4));
     }
 
-    /**
-     * Says what was seen, and checks the bounds.
-     *
-     * @param maxQueued invocations that may wait in the cell by its limits.
-     */
+    /** Records the peaks and checks them. {@code maxQueued} is the limit on queued calls. */
     void check(final long maxQueued) {
         ask();
         final long term = ctx.cluster().newestTerm();
@@ -126,18 +121,20 @@ final class QueueWatch {
         ctx.measured("operatorMs", slowestStatusMs);
         ctx.check(
                 mostQueued <= maxQueued,
-                "no more wait in the cell than may",
-                "%d did, %d may".formatted(mostQueued, maxQueued));
+                "the call queue stays within its limit",
+                "%d queued, limit %d".formatted(mostQueued, maxQueued));
         ctx.check(
                 mostWaiting <= OUTBOX,
-                "what nodes hold back for slow sessions is bounded",
-                "%d messages, %d may be".formatted(mostWaiting, OUTBOX));
+                "the nodes' outboxes are bounded",
+                "%d messages, limit %d".formatted(mostWaiting, OUTBOX));
         ctx.check(
                 mostGrowthKb <= MAX_GROWTH_KB,
                 "memory is bounded",
                 "a process grew by %d kB, not %d".formatted(mostGrowthKb, MAX_GROWTH_KB));
         ctx.check(
-                statusMissed == 0, "an operator is answered", statusMissed + " questions were not");
+                statusMissed == 0,
+                "status queries get responses",
+                statusMissed + " queries did not");
         ctx.checkTime(
                 term == termBefore,
                 "no election is held",

@@ -1,2 +1,2 @@
-/** Drills of too much: more than can be served, and peers that do not do their part. */
+/** Drills with overload and with misbehaving tenants, clients and workers. */
 package io.berth.proof.overload;

@@ -5,17 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/**
- * A private range of 256 IPv4 addresses that no route of this machine touches.
- *
- * @param network its first address as a number.
- */
+/** A private /24 IPv4 range that overlaps no route. {@code network} is its first address. */
 record AddressRange(int network) {
     private static final int LENGTH = 24;
     private static final int TRIES = 64;
     private static final int BITS = 32;
 
-    /** A range that none of these routes overlaps; the same random numbers, the same choice. */
+    /** Picks a random range that overlaps none of these routes, or returns empty. */
     static Optional<AddressRange> unused(final List<String> routes, final Random random) {
         final List<Prefix> taken = new ArrayList<>();
         routes.forEach(route -> Prefix.parse(route).ifPresent(taken::add));
@@ -28,9 +24,7 @@ record AddressRange(int network) {
         return Optional.empty();
     }
 
-    /**
-     * First from 10/8, then, where a route takes all of it, from the two smaller private ranges.
-     */
+    /** Draws a range from 10/8, 172.16/12 and 192.168/16 in rotation, starting with 10/8. */
     private static AddressRange candidate(final int attempt, final Random random) {
         final int third = random.nextInt(256) << 8;
         return switch (attempt % 3) {
@@ -45,7 +39,7 @@ record AddressRange(int network) {
         return (network & mask) == (other.address & mask);
     }
 
-    /** Its address number {@code index}, from 0. */
+    /** Returns the range's address at {@code index}, counted from 0. */
     String address(final int index) {
         final int address = network + index;
         return "%s.%s.%s.%s"
@@ -56,13 +50,13 @@ record AddressRange(int network) {
                         address & 255);
     }
 
-    /** Its address number {@code index} with the length of the range. */
+    /** Returns the address at {@code index} in CIDR notation. */
     String withLength(final int index) {
         return address(index) + "/" + LENGTH;
     }
 
     private record Prefix(int address, int length) {
-        /** {@code a.b.c.d} or {@code a.b.c.d/n}; the default route and other text is none. */
+        /** Parses {@code a.b.c.d[/n]}. Returns empty for the default route and for other text. */
         static Optional<Prefix> parse(final String text) {
             final String[] parts = text.split("/", 2);
             final String[] octets = parts[0].split("\\.", -1);

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Links of a client fail: it sees one node only, or is heard and does not hear, or nothing. */
+/** Partition scenarios that cut some or all of a client's links, in one or both directions. */
 final class ClientCuts {
-    /** From its deadline on a call has an end; this much for the machine. */
+    /** How long after its deadline a call may get its outcome, to allow for a slow machine. */
     private static final Duration AFTER_DEADLINE = Duration.ofSeconds(1);
 
     private static final String CLIENT = PartitionedFleet.CLIENT;
@@ -65,8 +65,8 @@ final class ClientCuts {
     }
 
     /**
-     * Heals the links after a while, and checks the calls of the client whose whole time passed
-     * while it saw nobody who decides: no answer that came in time can be believed.
+     * Heals the links after {@code cutMs}, and checks that no call ran or overran its deadline
+     * among those whose whole lifetime fell within the partition.
      */
     private static void nothingPlaced(final PartitionedFleet fleet, final long cutMs) {
         final long fromNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);

@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Removes what a run left behind that was killed: processes in its namespaces with their
- * directories, the namespaces, the interfaces. Runs whose process lives are left alone, and so is
- * everything whose name is not one that a run gives.
+ * Removes the processes, directories, namespaces and interfaces that a killed partition drill left
+ * behind. Leaves alone live drills and anything not named by {@link RunName}.
  */
 final class Leftovers {
     private Leftovers() {}
 
-    /** Removes them. @return one line for each thing that was removed. */
+    /** Removes the leftovers and returns a line for each. */
     static List<String> remove() {
         final List<String> removed = new ArrayList<>();
         for (final String namespace : namespaces()) {
@@ -38,7 +37,7 @@ final class Leftovers {
         return removed;
     }
 
-    /** A local cluster is ended by its own means, which also remove its shared memory. */
+    /** Kills a namespace's processes, after stopping clusters to free their shared memory. */
     private static void endProcesses(final String namespace, final List<String> removed) {
         final Set<Path> clusters = new LinkedHashSet<>();
         for (final String pid : pidsIn(namespace)) {
@@ -53,7 +52,7 @@ final class Leftovers {
                 }
                 removed.add("cluster in " + directory);
             } catch (final RuntimeException ignored) {
-                // Its directory is gone: its processes are ended below.
+                // The cluster's directory is gone. The loop below kills its processes.
             }
         }
         for (final String pid : pidsIn(namespace)) {
@@ -86,7 +85,7 @@ final class Leftovers {
                 .toList();
     }
 
-    /** {@code name} or {@code name (id: 3)} a line. */
+    /** Lists namespaces. Each line of output is {@code name} or {@code name (id: 3)}. */
     private static List<String> namespaces() {
         return SystemCommand.tryRun(List.of("ip", "netns", "list"))
                 .output()
@@ -95,7 +94,7 @@ final class Leftovers {
                 .toList();
     }
 
-    /** {@code 7: name@if2: <…>} a line. */
+    /** Lists interfaces. Each line of output looks like {@code 7: name@if2: <…>}. */
     private static List<String> interfaces() {
         return SystemCommand.tryRun(List.of("ip", "-o", "link", "show"))
                 .output()

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * One network namespace for each place, joined by a bridge: a network of its own on one machine, in
- * a private range of addresses that nothing here uses. This process is on the bridge and sees every
- * place. Names carry the pid of this process; {@link #close()} removes everything, and {@link
- * Leftovers} what a run left that was killed. Not thread safe, except {@link #close()}.
+ * A private test network on one machine: a network namespace for each "place" (a simulated host),
+ * joined by a bridge. This process is on the bridge and reaches every place. {@link #close()}
+ * removes everything, and {@link Leftovers} cleans up after a killed run. Only {@link #close()} is
+ * thread safe.
  */
 public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
-    /** The place of this process: on the bridge, in no namespace of the network. */
+    /** The place name of this process, which is on the bridge and outside the test namespaces. */
     public static final String OUTSIDE = "outside";
 
     private static final int BRIDGE = 1;
@@ -38,7 +38,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         }
     }
 
-    /** Why there can be none here, in one line; empty: there can. */
+    /** Returns why this machine cannot create network namespaces, or empty if it can. */
     public static Optional<String> unavailable() {
         if (!isRoot()) {
             return Optional.of("network namespaces need root, and this is another user");
@@ -50,10 +50,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         return filtered.isPresent() ? filtered : trial();
     }
 
-    /**
-     * Makes a namespace for each place. @throws CheckFailed where the system refuses; nothing is
-     * left then.
-     */
+    /** Creates a namespace for each place. On failure, cleans up and throws {@link CheckFailed}. */
     public static NetworkNamespaces create(final List<String> places) {
         if (places.isEmpty() || places.size() > MAX_PLACES) {
             throw new IllegalArgumentException("1 to " + MAX_PLACES + " places");
@@ -103,7 +100,6 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
                                         + " dev eth0\nlink set eth0 up\n"));
     }
 
-    /** Every place, in the order given. */
     public List<String> places() {
         return List.copyOf(places.keySet());
     }
@@ -122,7 +118,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
                 namespace(place));
     }
 
-    /** Runs a command where a place is. @throws CheckFailed where it fails. */
+    /** Runs a command in a place's namespace. Throws {@link CheckFailed} if the command fails. */
     void runAt(final String place, final String... command) {
         final List<String> words =
                 new ArrayList<>(OUTSIDE.equals(place) ? List.of() : launcher(place));
@@ -148,10 +144,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         return index;
     }
 
-    /**
-     * Removes interfaces and namespaces; what still runs in them is cut off and goes with its own
-     * owner. A second call does nothing.
-     */
+    /** Removes interfaces and namespaces without killing the processes in them. Idempotent. */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -160,8 +153,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         closed = true;
         places.forEach(
                 (place, index) -> {
-                    // A namespace goes in its own time, and its interface with it: said first, it
-                    // is gone when this returns.
+                    // Delete the interface first, because namespace deletion is asynchronous.
                     SystemCommand.tryRun(List.of("ip", "link", "del", run.veth(index)));
                     SystemCommand.tryRun(List.of("ip", "netns", "del", run.namespace(place)));
                 });
@@ -176,9 +168,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         }
     }
 
-    /**
-     * A host that filters what is bridged, as one with Docker may, would cut every link for good.
-     */
+    /** Reports a host firewall that drops bridged traffic, as Docker's may, or returns empty. */
     private static Optional<String> filteredBridges() {
         try {
             final Path setting = Path.of("/proc/sys/net/bridge/bridge-nf-call-iptables");
@@ -197,7 +187,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         return Optional.empty();
     }
 
-    /** Makes a namespace with a pair of interfaces, and takes them away again. */
+    /** Creates and removes a trial namespace, and returns the reason if that fails. */
     private static Optional<String> trial() {
         final RunName run = RunName.ofThisProcess();
         final String namespace = run.namespace("trial");

@@ -9,9 +9,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Links between nodes fail. Clients and workers see every node. */
+/** Partition scenarios that cut links between nodes. Clients and workers still reach every node. */
 final class NodeCuts {
-    /** Heartbeat timeout of the old leader, then of a follower, a ballot, the join of the log. */
+    /** The time allowed for a new leader: two heartbeat timeouts, a ballot and joining the log. */
     private static final Duration NEW_LEADER = Duration.ofSeconds(3);
 
     private static final Duration STEPPED_DOWN = Duration.ofSeconds(2);
@@ -101,7 +101,7 @@ final class NodeCuts {
         return others.get(random.nextInt(others.size()));
     }
 
-    /** The others elect, the old one steps down and decides nothing more. */
+    /** Checks that a new leader is elected, and the old one steps down and commits nothing. */
     private void deposed() {
         fleet.within(
                 System.nanoTime(),
@@ -125,7 +125,7 @@ final class NodeCuts {
         fleet.pause(1_000 + random.nextInt(3_000));
         final NodeView now = cluster.view(leader.node());
         fleet.measured("rolesWhileCut", roles());
-        // One that is only mute may follow its successor.
+        // An old leader that can still receive may follow the new leader and commit its log.
         fleet.check(
                 !now.isLeader()
                         && (now.commitPosition() == before.commitPosition()
@@ -138,14 +138,14 @@ final class NodeCuts {
                 cluster.views());
     }
 
-    /** The leader keeps its majority, and nobody takes it from it. */
+    /** Checks that the leader stays in office and keeps committing. */
     private void undisturbed() {
         fleet.pause(2_500 + random.nextInt(2_500));
         final NodeView now = cluster.view(leader.node());
         fleet.measured("rolesWhileCut", roles());
         fleet.check(
                 now.isLeader() && now.term() == leader.term(),
-                "a follower that sees another follower only deposes nobody",
+                "a follower cut off from the leader does not depose it",
                 cluster.views());
         fleet.check(
                 now.commitPosition() > committed,
@@ -164,7 +164,7 @@ final class NodeCuts {
         fleet.measured("terms", fleet.ctx().leader().term() - leader.term());
         fleet.check(
                 cluster.committed() > committed,
-                "something is decided while links flap",
+                "entries are committed while links flap",
                 cluster.views());
     }
 

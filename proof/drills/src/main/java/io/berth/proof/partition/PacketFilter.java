@@ -2,24 +2,24 @@ package io.berth.proof.partition;
 
 import java.util.Optional;
 
-/** How a link of one direction is cut: packets vanish on the way, and the sender sees nothing. */
+/** Cuts one direction of a link by dropping packets, without any error at the sender. */
 interface PacketFilter {
-    /** From now on nothing gets from one place to the other. */
+    /** Starts dropping all packets from one host to another. */
     void drop(String from, String to);
 
-    /** From now on it does again. */
+    /** Stops dropping packets from one host to another. */
     void pass(String from, String to);
 
-    /** What it works with, for a person. */
+    /** Returns the filter's name for reports. */
     String name();
 
-    /** The one that works here: iptables where it is installed, else the tables of neighbours. */
+    /** Returns the iptables filter, or the neighbour-table filter if iptables is missing. */
     static PacketFilter choose(final NetworkNamespaces network) {
         final PacketFilter neighbours = new Neighbours(network);
         return iptablesMissing().isPresent() ? neighbours : new Iptables(network, neighbours);
     }
 
-    /** Why iptables cannot be used; empty: it can. */
+    /** Returns why iptables cannot be used, or empty if it can. */
     static Optional<String> iptablesMissing() {
         return SystemCommand.find("iptables").isPresent()
                 ? Optional.empty()
@@ -27,9 +27,9 @@ interface PacketFilter {
     }
 
     /**
-     * Rules at the receiver: a rule at the sender would tell it, as its send call would fail, which
-     * a cut cable does not. The machine's own rules are not touched: what is to be kept from this
-     * process is led astray by the sender's table of neighbours.
+     * Drops packets with iptables rules at the receiver, because a rule at the sender would make
+     * its send call fail. Packets to this process are dropped with {@link Neighbours} instead, so
+     * that the host's own rules stay untouched.
      */
     final class Iptables implements PacketFilter {
         private final NetworkNamespaces network;
@@ -70,8 +70,8 @@ interface PacketFilter {
     }
 
     /**
-     * A false entry in the sender's table of neighbours: its packets go to an interface that nobody
-     * has. A blackhole route would make its send call fail instead.
+     * Drops packets by giving the sender an ARP entry with an unused MAC address. A blackhole route
+     * would make the send call fail instead.
      */
     final class Neighbours implements PacketFilter {
         private static final String NOBODY = "02:de:ad:00:00:01";

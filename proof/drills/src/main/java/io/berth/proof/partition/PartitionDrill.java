@@ -13,8 +13,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Nodes, workers and clients in network namespaces: each named way in which the links between them
- * fail, then a schedule of them drawn from the seed. Needs root.
+ * Runs nodes, workers and a client in network namespaces, and cuts their links: first in each named
+ * scenario, then in scenarios drawn from the seed. Needs root.
  */
 public final class PartitionDrill {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -25,10 +25,7 @@ public final class PartitionDrill {
     private PartitionDrill() {}
 
     /**
-     * The drill.
-     *
-     * @param only names of the cases to run, in order; empty: all. Then come as many rounds as the
-     *     settings say.
+     * Returns the drill with the named scenarios in order, or with all if {@code only} is empty.
      */
     public static Drill of(final List<String> only) {
         return new Drill(
@@ -65,13 +62,13 @@ public final class PartitionDrill {
                 .toList();
     }
 
-    /** In no pattern: only what holds in general is checked. */
+    /** Cuts random links. Only the invariants that all drills share are checked. */
     private static void anyLinks(final PartitionedFleet fleet, final Random random) {
         final List<String> places = fleet.everyone();
         final int links = 1 + random.nextInt(MAX_LINKS);
         final List<String> told = new ArrayList<>();
         for (int i = 0; i < links; i++) {
-            // Nodes are drawn more often: what happens between them concerns everybody.
+            // Nodes are drawn more often, because their links affect every process.
             final String from =
                     places.get(random.nextInt(i % 2 == 0 ? fleet.nodes().size() : places.size()));
             final String to = places.get(random.nextInt(places.size()));
@@ -84,7 +81,8 @@ public final class PartitionDrill {
     }
 
     private static void run(final DrillContext ctx, final List<PartitionScenario> named) {
-        Leftovers.remove().forEach(left -> ctx.step("removed what a dead run left: " + left));
+        Leftovers.remove()
+                .forEach(left -> ctx.step("removed a leftover of an earlier run: " + left));
         final NetworkNamespaces network = ctx.own(NetworkNamespaces.create(places(ctx)));
         final LinkCuts cuts = LinkCuts.in(network);
         ctx.measured("cutBy", cuts.means());
@@ -117,7 +115,7 @@ public final class PartitionDrill {
         ctx.check(open == 0, "every call of the client ends", open + " have not");
     }
 
-    /** Names of the processes, each of which is in a place of its own. */
+    /** Returns the process names. Each process gets its own network namespace. */
     private static List<String> places(final DrillContext ctx) {
         final List<String> places = new ArrayList<>();
         for (int node = 0; node < ctx.settings().nodes(); node++) {

@@ -7,25 +7,18 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 
 /**
- * One way in which a network fails, with checks of what holds while it does. The links are healed,
- * and what holds afterwards is checked, by whoever runs it.
+ * A kind of network partition, with the checks that apply while it lasts. {@link PartitionedFleet}
+ * heals the links afterwards and checks the recovery.
  *
- * @param name as it is told and drawn: {@code leader-minority}.
- * @param what is cut, in one line.
- * @param body cuts, checks, and lasts as long as it likes; draws lengths from the random numbers.
+ * @param name the scenario's name, such as {@code leader-minority}.
+ * @param what a one-line description of the cut links.
+ * @param body cuts links and checks guarantees, with durations drawn from the random generator.
  */
 record PartitionScenario(String name, String what, BiConsumer<PartitionedFleet, Random> body) {
-    /**
-     * One time that it happens.
-     *
-     * @param seed of its random numbers.
-     */
+    /** One run of a scenario, with the seed for its random choices. */
     record Step(PartitionScenario scenario, long seed) {}
 
-    /**
-     * Each of the named ones once, in order, then {@code rounds} drawn from the others: the same
-     * seed, the same steps.
-     */
+    /** Returns the named scenarios in order, then {@code rounds} scenarios drawn with the seed. */
     static List<Step> steps(
             final List<PartitionScenario> named,
             final List<PartitionScenario> drawnFrom,

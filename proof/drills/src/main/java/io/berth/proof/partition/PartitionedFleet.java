@@ -20,26 +20,23 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/**
- * A cluster whose links can be cut, under a load from outside, and what scenarios ask of it. Of the
- * thread of the drill.
- */
+/** A cluster under load whose links scenarios can cut. Used only by the drill's thread. */
 final class PartitionedFleet {
-    /** The client that has a place of its own; that of the drill is outside. */
+    /** The name of the client process that has its own network namespace. */
     static final String CLIENT = "client-0";
 
-    /** Deadline of the calls of that client. */
+    /** The deadline of each call of {@link #CLIENT}. */
     static final Duration CLIENT_DEADLINE = Duration.ofSeconds(4);
 
-    /** Function of the runs that last. */
+    /** The name of the function for long-running calls. */
     static final String LONG_FUNCTION = "partition-long";
 
-    /** Everything goes on this soon after the last link is healed. */
+    /** The time within which everything must recover after the last link is healed. */
     static final Duration RECOVERY = Duration.ofSeconds(10);
 
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
 
-    /** How much longer than promised is waited, to tell late from never. */
+    /** Waits last this many times the guaranteed time, to distinguish late from never. */
     private static final int PATIENCE = 4;
 
     private final DrillContext ctx;
@@ -62,7 +59,7 @@ final class PartitionedFleet {
         this.client = client;
     }
 
-    /** Runs one scenario, heals, and checks that everything goes on. */
+    /** Runs one scenario, heals all links, and checks that the cluster recovers. */
     void run(final int number, final PartitionScenario.Step step) {
         scenario = number + "-" + step.scenario().name();
         ctx.step(scenario + ": " + step.scenario().what());
@@ -84,7 +81,7 @@ final class PartitionedFleet {
                 });
     }
 
-    // ---- who is there
+    // ---- processes
 
     DrillContext ctx() {
         return ctx;
@@ -106,27 +103,23 @@ final class PartitionedFleet {
         return processes.stream().map(LocalProcess::name).toList();
     }
 
-    /** Places of all nodes. */
     List<String> nodes() {
         return names(cluster.nodes());
     }
 
-    /** Places of all nodes but one. */
     List<String> nodesBut(final int id) {
         return nodes().stream().filter(place -> !place.equals(cluster.node(id).name())).toList();
     }
 
-    /** Places of all workers. */
     List<String> workers() {
         return names(cluster.workers());
     }
 
-    /** Places of all clients. */
     List<String> clients() {
         return List.of(NetworkNamespaces.OUTSIDE, CLIENT);
     }
 
-    /** All places, the nodes first. */
+    /** Returns the names of all simulated hosts, the nodes first. */
     List<String> everyone() {
         return Stream.of(nodes(), workers(), clients()).flatMap(List::stream).toList();
     }
@@ -139,12 +132,11 @@ final class PartitionedFleet {
                                         && info.state() == WorkerState.ACTIVE);
     }
 
-    /** Lets time pass. */
     void pause(final long ms) {
         ctx.pass(Duration.ofMillis(ms));
     }
 
-    // ---- the book
+    // ---- checks and measurements
 
     void measured(final String what, final Object value) {
         ctx.measured(scenario + "." + what, value);
@@ -154,12 +146,12 @@ final class PartitionedFleet {
         ctx.check(holds, scenario + ": " + promise, seen);
     }
 
-    /** Checks a promise about time, where times are judged. */
+    /** Checks a timing-dependent guarantee, unless times are only measured. */
     void checkTime(final boolean holds, final String promise, final Object seen) {
         ctx.checkTime(holds, scenario + ": " + promise, seen);
     }
 
-    /** Done when all calls have ended: what looks at calls whose ends are still to come. */
+    /** Defers a check until {@link #finish}, when all calls have their outcomes. */
     void later(final Runnable what) {
         final String during = scenario;
         afterwards.add(
@@ -169,20 +161,17 @@ final class PartitionedFleet {
                 });
     }
 
-    /** Does what was left for later. */
+    /** Runs the checks that {@link #later} deferred. */
     void finish() {
         afterwards.forEach(Runnable::run);
     }
 
     /**
-     * Something that is to come.
-     *
-     * @param promised within which it must.
-     * @param key that its time is told under.
+     * A condition that must hold within {@code promised}. Its time is reported under {@code key}.
      */
     record Expected(Duration promised, String key, String promise, BooleanSupplier condition) {}
 
-    /** Checks that each of these comes in its time, and tells how long it took. */
+    /** Checks that each condition becomes true in time, and records how long each took. */
     void within(final long sinceNs, final Expected... all) {
         final long[] ms = new long[all.length];
         Arrays.fill(ms, -1);
@@ -240,7 +229,7 @@ final class PartitionedFleet {
         return isBack;
     }
 
-    /** The calls of the client that has a place of its own run again. */
+    /** Checks that the calls of {@link #CLIENT} complete again soon after the links are healed. */
     void clientGoesOn(final long healedNs) {
         final long before = client.calls().get(Counter.COMPLETED);
         within(

@@ -6,11 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the namespaces and interfaces of one run are called, so that a later run can tell what a
- * dead one left behind.
- *
- * @param pid of the process that made them.
- * @param startTime of it, as {@link ProcessIdentity} has it.
+ * Names the namespaces and interfaces of a drill run after its process's PID and start time, so
+ * that a later run can recognise the leftovers of a dead run.
  */
 record RunName(long pid, long startTime) {
     private static final Pattern NAMESPACE = Pattern.compile("berth-(\\d+)-(\\d+)-.+");
@@ -21,7 +18,7 @@ record RunName(long pid, long startTime) {
         return new RunName(pid, ProcessIdentity.of(pid).map(ProcessIdentity::startTime).orElse(0L));
     }
 
-    /** The run that a namespace belongs to; empty: none of ours. */
+    /** Returns the run that created a namespace, or empty if no drill created it. */
     static Optional<RunName> ofNamespace(final String namespace) {
         final Matcher matcher = NAMESPACE.matcher(namespace);
         return matcher.matches()
@@ -31,7 +28,7 @@ record RunName(long pid, long startTime) {
                 : Optional.empty();
     }
 
-    /** The process that an interface belongs to; empty: none of ours. */
+    /** Returns the PID of the run that created an interface, or empty if no drill created it. */
     static Optional<Long> pidOfInterface(final String name) {
         final Matcher matcher = INTERFACE.matcher(name);
         return matcher.matches() ? Optional.of(Long.parseLong(matcher.group(1))) : Optional.empty();
@@ -41,7 +38,7 @@ record RunName(long pid, long startTime) {
         return "berth-" + pid + "-" + startTime + "-" + place;
     }
 
-    /** At most 15 characters, which is all that an interface's name may have. */
+    /** Returns the bridge's name, within Linux's limit of 15 characters. */
     String bridge() {
         return "bth" + pid;
     }

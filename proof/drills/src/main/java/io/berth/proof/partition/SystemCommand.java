@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs one command of the system and waits for its end, at most ten seconds.
+ * Runs a system command and holds its result.
  *
- * @param exit its exit code, {@link #NOT_FOUND} where there is no such command.
- * @param output what it said, on both streams.
+ * @param exit the exit code, or {@link #NOT_FOUND} if there is no such command.
+ * @param output standard output and standard error combined.
  */
 public record SystemCommand(int exit, String output) {
     static final int NOT_FOUND = 127;
@@ -20,17 +20,17 @@ public record SystemCommand(int exit, String output) {
     private static final List<Path> SYSTEM_PATHS =
             List.of(Path.of("/usr/sbin"), Path.of("/sbin"), Path.of("/usr/bin"), Path.of("/bin"));
 
-    /** Runs it whatever comes of it. */
+    /** Runs a command and returns its result, whatever its exit code. */
     static SystemCommand tryRun(final List<String> command) {
         return run(command, "");
     }
 
-    /** Runs it. @throws CheckFailed with one line where it fails. */
+    /** Runs a command and returns its output. Throws {@link CheckFailed} if the command fails. */
     public static String mustRun(final List<String> command) {
         return mustRun(command, "");
     }
 
-    /** Runs it with something to read. @throws CheckFailed with one line where it fails. */
+    /** Like {@link #mustRun(List)}, with text for the command's standard input. */
     static String mustRun(final List<String> command, final String input) {
         final SystemCommand done = run(command, input);
         if (!done.succeeded()) {
@@ -43,7 +43,7 @@ public record SystemCommand(int exit, String output) {
         return exit == 0;
     }
 
-    /** The first line that it said. */
+    /** Returns the first non-blank line of output, or the exit code if there is none. */
     String reason() {
         return output.lines()
                 .filter(line -> !line.isBlank())
@@ -56,7 +56,7 @@ public record SystemCommand(int exit, String output) {
         try {
             final Process process =
                     new ProcessBuilder(resolved(command)).redirectErrorStream(true).start();
-            // Both are a few lines, which the pipes hold.
+            // Input and output fit into the pipe buffers, so writing first cannot deadlock.
             try (var in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             }
@@ -75,7 +75,7 @@ public record SystemCommand(int exit, String output) {
         }
     }
 
-    /** Root's path may leave out the directories of system commands. */
+    /** Resolves the program in the system directories, which root's PATH may lack. */
     private static List<String> resolved(final List<String> command) {
         return find(command.get(0))
                 .map(
@@ -87,7 +87,7 @@ public record SystemCommand(int exit, String output) {
                 .orElse(command);
     }
 
-    /** Where a command of the system is. */
+    /** Finds a program in the system directories. */
     public static java.util.Optional<Path> find(final String name) {
         return SYSTEM_PATHS.stream()
                 .map(directory -> directory.resolve(name))

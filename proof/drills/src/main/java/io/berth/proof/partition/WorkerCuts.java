@@ -18,12 +18,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Links of one worker fail: to the nodes, to the clients, to everyone. */
+/** Partition scenarios that cut one worker's links to the nodes, to the clients, or to both. */
 final class WorkerCuts {
-    /** The silence until a worker is DISCONNECTED, and what was under way. */
+    /** Placements must stop within this time: the silence timeout plus messages in transit. */
     private static final Duration NOT_PLACED = Duration.ofSeconds(3);
 
-    /** A change of leaders comes before the silence. */
+    /** The limit for placements to stop when an election precedes the silence timeout. */
     private static final Duration NOT_PLACED_AFTER_CHANGE = Duration.ofSeconds(6);
 
     private static final Duration LOST_TOLD = Duration.ofSeconds(6);
@@ -106,7 +106,7 @@ final class WorkerCuts {
         cuts.healAll();
     }
 
-    // ---- it comes back as it was
+    // ---- the worker returns within its grace period
 
     private void inTheMinority() {
         final List<String> majority = fleet.nodesBut(leader.node());
@@ -129,7 +129,7 @@ final class WorkerCuts {
         cameBack();
     }
 
-    /** The same incarnation, with its warm sandboxes. */
+    /** Checks that the worker is active again as the same incarnation. */
     private void cameBack() {
         awaitActive();
         final WorkerInfo now = info();
@@ -139,7 +139,7 @@ final class WorkerCuts {
                 "%s, now %s".formatted(before, now));
     }
 
-    // ---- it is given up
+    // ---- the worker is declared dead
 
     private boolean hasLongRuns() {
         return worker.counter("berth-worker-running") >= 2
@@ -190,16 +190,16 @@ final class WorkerCuts {
     }
 
     /**
-     * @return whether the worker that has just been cut off is given up, with the short grace.
+     * Waits for the partitioned worker to be declared dead. Returns false after an election too.
      */
     private boolean isGivenUp() {
         cutNs = System.nanoTime();
         awaitDisconnected();
         final boolean gone = Await.until(LIMIT, this::isDead);
         final long ms = Harness.msSince(cutNs);
-        // A worker that a new leader has not heard has the long grace, whatever the cut (rule 25).
+        // A new leader gives the long grace period to a worker it has not heard from (rule 25).
         if (ctx.leader().term() != leader.term()) {
-            ctx.step("leaders changed meanwhile: the grace is the long one, not judged");
+            ctx.step("the leader changed, so the long grace period applies: not checked");
             cuts.healAll();
             return false;
         }
@@ -217,7 +217,7 @@ final class WorkerCuts {
         final WorkerInfo now = info();
         fleet.check(
                 before.sandboxes() == 0 || now.incarnation() != before.incarnation(),
-                "a worker that was given up with what it held comes back as a new incarnation",
+                "a dead worker with sandboxes returns as a new incarnation",
                 now);
     }
 
@@ -228,8 +228,8 @@ final class WorkerCuts {
         fleet.measured("stateWhileCut", info().state().name());
         heal();
         awaitBack();
-        // It can say Hello and does not hear the answer: each time it counts as there for a while,
-        // so when the last call was placed there is told and not judged.
+        // The worker repeats Hello, and counts as alive for a while after each. So the time of the
+        // last placement on it is reported but not checked.
         fleet.later(() -> fleet.measured("lastPlacedMs", lastPlacedMs()));
     }
 
@@ -248,7 +248,7 @@ final class WorkerCuts {
         final WorkerInfo now = info();
         fleet.check(
                 now.state() == WorkerState.ACTIVE && now.incarnation() == before.incarnation(),
-                "a worker that only clients do not reach stays",
+                "a worker that only clients cannot reach stays active",
                 now);
         heal();
         fleet.later(
@@ -263,7 +263,7 @@ final class WorkerCuts {
                 });
     }
 
-    // ---- what is checked of all
+    // ---- checks shared by the scenarios
 
     private void awaitActive() {
         fleet.within(
@@ -280,7 +280,7 @@ final class WorkerCuts {
         fleet.measured("disconnectedMs", Harness.msSince(cutNs));
     }
 
-    /** A dead worker leaves the table with its last counted slot. */
+    /** Returns whether the worker is dead, or was removed after its last slot expired. */
     private boolean isDead() {
         return ctx.operator().listWorkers().stream()
                 .noneMatch(
@@ -289,7 +289,7 @@ final class WorkerCuts {
                                         && info.state() != WorkerState.DEAD);
     }
 
-    /** When the last call was placed there before the heal. */
+    /** Checks that placements on the worker stopped within {@code promised} after the cut. */
     private void lastPlaced(final Duration promised) {
         fleet.later(
                 () -> {
