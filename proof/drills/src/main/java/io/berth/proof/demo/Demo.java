@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The whole of Berth in a minute: a local cluster, the invocations of a real cloud, a leader killed
- * half-way, and what came of every single invocation.
+ * Replays a public cloud trace on a local cluster for about a minute, kills the leader halfway, and
+ * reports the outcome of every invocation.
  */
 public final class Demo extends Harness {
     private static final int NODES = 3;
@@ -50,9 +50,8 @@ public final class Demo extends Harness {
     private long shownBegun;
 
     /**
-     * @param kills whether the leader is killed half-way.
-     * @param directory where logs and data stay; null: in a temporary directory that goes with the
-     *     demo.
+     * @param kills whether the leader is killed halfway.
+     * @param directory where logs and data are kept, or null for a temporary directory.
      */
     public Demo(
             final ReplayPlan plan,
@@ -70,7 +69,6 @@ public final class Demo extends Harness {
         this.progress = progress;
     }
 
-    /** Runs it all. */
     public DemoReport run() {
         final int cores = ModelledCpus.cores(plan, WORKERS);
         describePlan(cores);
@@ -108,8 +106,7 @@ public final class Demo extends Harness {
         } finally {
             progress.clear();
         }
-        // When all have ended nothing is held: the workers' word of it reaches the log a moment
-        // later.
+        // The workers' reports of the last calls reach the log a moment after the results arrive.
         awaitQuiet(SETTLE_LIMIT);
         final CellStatus status = operator().status();
         step(
@@ -137,7 +134,7 @@ public final class Demo extends Harness {
                 });
     }
 
-    /** The fail-over is not sampled, since a question without a leader would delay its timing. */
+    /** Samples worker load. Not called during failover, where the query would skew the timing. */
     private void sampleLoad() {
         if (isPast(sampledNs + SAMPLE_NS) && !isPast(load.startNs() + plan.lengthNs())) {
             sampledNs = System.nanoTime();
@@ -183,7 +180,7 @@ public final class Demo extends Harness {
                 cores, CpuMix.DESCRIPTION);
     }
 
-    /** It comes back when another one has led for a while. @return when it was killed. */
+    /** Kills the leader, restarts it after the election, and returns the time of the kill. */
     private long killLeader() {
         final NodeView former = leader();
         final long killNs = strike(Signal.KILL, cluster().node(former.node()));

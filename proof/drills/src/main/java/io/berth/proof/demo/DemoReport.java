@@ -11,17 +11,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What came of a demo. The keys of {@link #toMap()} are a contract.
+ * The result of a demo. The keys of {@link #toMap()} must stay stable.
  *
- * @param invocations invocations that were sent.
- * @param tally of those that have ended.
- * @param leaderKills leaders killed.
- * @param failoverGapMs longest time without a placement around the kill while placements were asked
- *     for.
- * @param soundness of the cell at the end.
- * @param nodes node processes.
- * @param workers worker processes.
- * @param evenness of the load on their modelled CPUs.
+ * @param invocations the number of invocations sent.
+ * @param tally the outcomes of the finished invocations.
+ * @param failoverGapMs the longest time around the kill in which calls waited but none was placed.
+ * @param soundness the checks of the cluster at the end.
+ * @param evenness how evenly the workers' modelled CPUs were loaded.
  */
 public record DemoReport(
         int invocations,
@@ -38,20 +34,20 @@ public record DemoReport(
         return invocations - tally.ended();
     }
 
-    /** Invocations without a certain end. */
+    /** Returns the number of invocations without a known outcome. */
     public int lost() {
         return unanswered() + tally.lostEnds();
     }
 
     /**
-     * Whether nothing is lost, nothing was granted twice, the digests are equal, the history keeps
-     * every promise and enough completed.
+     * Returns whether no call was lost, no slot was granted twice, the nodes' digests are equal,
+     * the history satisfies every guarantee, and enough calls completed.
      */
     public boolean holds() {
         return failedChecks().isEmpty();
     }
 
-    /** What does not hold, as one line. */
+    /** Returns the failed checks as one line. */
     public String complaint() {
         return failedChecks().toText();
     }
@@ -65,7 +61,6 @@ public record DemoReport(
                                 .formatted(tally.completed(), invocations));
     }
 
-    /** The JSON object. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("invocations", invocations);
@@ -88,7 +83,6 @@ public record DemoReport(
         return map;
     }
 
-    /** Prints the result for people. */
     public void print(final PrintStream out) {
         out.println();
         line(out, "invocations", "%d on %d nodes and %d workers", invocations, nodes, workers);

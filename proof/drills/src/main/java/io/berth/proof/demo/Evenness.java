@@ -17,7 +17,7 @@ public final class Evenness {
     private int samples;
     private int uneven;
 
-    /** Adds the CPUs of the workers that report them, by name, at one moment. */
+    /** Adds one sample of the workers' CPU reports, keyed by worker name. */
     void add(final Map<String, WorkerCpu> workers) {
         if (workers.isEmpty()) {
             return;

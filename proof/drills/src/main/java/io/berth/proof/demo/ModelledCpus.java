@@ -16,7 +16,7 @@ final class ModelledCpus {
 
     private ModelledCpus() {}
 
-    /** The functions of the plan, each with a share from {@link CpuMix}. */
+    /** Returns the plan's functions, each declaring a CPU share from {@link CpuMix}. */
     static List<FunctionSettings> functions(final ReplayPlan plan) {
         final List<FunctionSettings> plain = new PlanSchedule(plan).functions();
         return IntStream.range(0, plain.size())
@@ -24,7 +24,7 @@ final class ModelledCpus {
                 .toList();
     }
 
-    /** The cores of each worker. */
+    /** Returns the cores that each worker must declare for the plan to use {@link #USE} of them. */
     static int cores(final ReplayPlan plan, final int workers) {
         double cpuNs = 0;
         for (int i = 0; i < plan.size(); i++) {

@@ -1,2 +1,2 @@
-/** The demo: a replayed trace, a killed leader, and the verdict on every invocation. */
+/** {@code berth demo}: replays a trace, kills the leader, and checks every invocation's outcome. */
 package io.berth.proof.demo;

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * An open-loop load through the real client on a thread of its own, until its schedule ends or it
- * is stopped; calls go on while nobody answers. Its methods may be called from any other thread.
+ * Runs an open-loop load through the real client on its own thread, until the schedule ends or the
+ * load is stopped. Its methods may be called from any other thread.
  */
 public class BackgroundLoad implements AutoCloseable {
     private static final Duration AFTER_DEADLINE = Duration.ofSeconds(10);
@@ -26,11 +26,10 @@ public class BackgroundLoad implements AutoCloseable {
     private volatile RuntimeException failure;
 
     /**
-     * Starts at once.
+     * Starts the load immediately.
      *
-     * @param target with its functions made known; closed with the load.
-     * @param deadline of each call.
-     * @param listener hears every end, on the thread of the load.
+     * @param target the client, with its functions registered; closed with the load.
+     * @param listener receives every finished call, on the load's thread.
      */
     public BackgroundLoad(
             final LoadSchedule schedule,
@@ -62,66 +61,62 @@ public class BackgroundLoad implements AutoCloseable {
         }
     }
 
-    /** When it started, on {@link System#nanoTime()}; waits for that. */
+    /** Waits for the load to start, and returns that {@link System#nanoTime()}. */
     public long startNs() {
         Await.until(AFTER_DEADLINE, () -> generator.startNs() != 0);
         return generator.startNs();
     }
 
-    /** Calls made so far. */
     public int sent() {
         return generator.sent();
     }
 
-    /** Calls that have ended so far. */
     public int ended() {
         return generator.ended();
     }
 
-    /** Calls without an end. */
+    /** Returns the number of calls that were sent and have no outcome yet. */
     public int open() {
         return sent() - ended();
     }
 
-    /** The id that the balancer gave the client; 0: none yet. */
+    /** Returns the ID that the balancer gave the client, or 0 if it has none yet. */
     public long clientId() {
         return target.client().clientId();
     }
 
-    /** What the client has met. */
     public ClientCounters counters() {
         return target.client().counters();
     }
 
-    /** Whether there is nothing more to wait for: all calls have ended, or are given up. */
+    /** Returns whether all calls have finished or the load was abandoned. */
     public boolean isOver() {
         return abandoned || !thread.isAlive();
     }
 
-    /** Throws what has ended the thread of the load, if anything has. */
+    /** Rethrows the exception that terminated the load's thread, if any. */
     public void failIfBroken() {
         if (failure != null) {
             throw failure;
         }
     }
 
-    /**
-     * Waits until this many more calls have ended. @throws CheckFailed when they do not in time.
-     */
+    /** Waits until {@code count} more calls finish, or throws {@link CheckFailed} on timeout. */
     public void awaitMoreEnds(final int count, final Duration limit) {
         final int wanted = ended() + count;
         Await.until(limit, () -> ended() >= wanted || isOver());
         failIfBroken();
         if (ended() < wanted && !abandoned) {
             throw new CheckFailed(
-                    "waited %d s for %d more ends of calls, %d are missing"
+                    "waited %d s for %d calls to finish; %d are missing"
                             .formatted(limit.toSeconds(), count, wanted - ended()));
         }
     }
 
     /**
-     * Waits until it has gone on for a while, and no more calls are open than come in within half a
-     * second. @throws CheckFailed when that does not come in time.
+     * Waits at least {@code time}, and until calls finish and {@link #isFlowing} holds.
+     *
+     * @throws CheckFailed if that takes longer than {@code limit}.
      */
     public void awaitFlowing(final Duration time, final Duration limit) {
         final long fromNs = System.nanoTime();
@@ -137,22 +132,18 @@ public class BackgroundLoad implements AutoCloseable {
         failIfBroken();
         if (!flows) {
             throw new CheckFailed(
-                    "the load does not flow: %d of %d calls are open after %d s"
+                    "the load is backed up: %d of %d calls are open after %d s"
                             .formatted(open(), sent(), limit.toSeconds()));
         }
     }
 
-    /** Whether no more calls are open than come in within half a second. */
+    /** Returns whether the backlog of open calls is at most half a second's worth of calls. */
     public boolean isFlowing() {
         final double seconds = (System.nanoTime() - startNs()) / 1e9;
         return open() <= Math.max(LEAST_OPEN, sent() / seconds / 2);
     }
 
-    /**
-     * Makes no further calls and waits for the end of all; repeated, it does nothing.
-     *
-     * @return calls without an end past their deadline: must be 0.
-     */
+    /** Stops sending, waits for open calls, and returns how many got no outcome. Idempotent. */
     public int stop() {
         stopping = true;
         final Duration limit = deadline.plus(AFTER_DEADLINE).plus(AFTER_DEADLINE);
@@ -161,7 +152,7 @@ public class BackgroundLoad implements AutoCloseable {
         return open();
     }
 
-    /** Ends the load at once, whatever is open, and the client. */
+    /** Stops the load without waiting for open calls, and closes the client. */
     @Override
     public void close() {
         abandoned = true;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The calls of a load that have ended, to be asked about any part of them. Thread safe. */
+/** Collects the finished calls of a load for later queries. Thread safe. */
 public final class CallLog implements Consumer<LoadCall> {
     private final List<LoadCall> calls = new ArrayList<>();
 
@@ -18,17 +18,16 @@ public final class CallLog implements Consumer<LoadCall> {
         calls.add(call);
     }
 
-    /** Those of which this holds, in the order of their ends. */
+    /** Returns the matching calls in the order in which they finished. */
     public synchronized List<LoadCall> where(final Predicate<LoadCall> wanted) {
         return calls.stream().filter(wanted).toList();
     }
 
-    /** Every one, in the order of their ends. */
     public List<LoadCall> all() {
         return where(call -> true);
     }
 
-    /** How many of these ended in which way. */
+    /** Counts the calls by outcome. */
     public static Map<String, Long> ends(final List<LoadCall> calls) {
         return calls.stream()
                 .collect(
@@ -36,17 +35,14 @@ public final class CallLog implements Consumer<LoadCall> {
                                 LoadCall::endText, TreeMap::new, Collectors.counting()));
     }
 
-    /** Counts and latencies of those of which this holds. */
+    /** Returns the counts and latencies of the matching calls. */
     public LoadTally tally(final Predicate<LoadCall> wanted) {
         final LoadTally tally = new LoadTally();
         where(wanted).forEach(tally);
         return tally;
     }
 
-    /**
-     * The longest time without a placement while placements were asked for that overlaps a window,
-     * in milliseconds.
-     */
+    /** Returns {@link PlacementGap#longestNs} for these calls, in milliseconds. */
     public long longestGapMs(final long fromNs, final long toNs) {
         final PlacementGap gap = new PlacementGap();
         all().forEach(gap);

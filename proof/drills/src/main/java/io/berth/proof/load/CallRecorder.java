@@ -13,8 +13,8 @@ import io.berth.worker.history.RunOutcome;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Records the calls of a process: what was asked, under which tokens its payload left, how it
- * ended. One for each history; from any thread.
+ * Records each call's request, placements and outcome in a history. Use one recorder per history.
+ * Thread safe.
  */
 public final class CallRecorder {
     /** Records nothing. */
@@ -25,7 +25,6 @@ public final class CallRecorder {
     private final History history;
     private final AtomicLong calls = new AtomicLong();
 
-    /** Into this history. */
     public CallRecorder(final History history) {
         this.history = history;
     }
@@ -43,7 +42,7 @@ public final class CallRecorder {
         return history != History.NONE;
     }
 
-    /** The call is about to be made. */
+    /** Records that the call is about to be made. */
     public void asked(final SyntheticCall call, final InvokeRequest request, final long clientId) {
         if (isOn()) {
             call.recorded = calls.getAndIncrement();
@@ -56,7 +55,7 @@ public final class CallRecorder {
         }
     }
 
-    /** Its payload is about to leave, for the first time or again. */
+    /** Records the placement under which the call's payload is about to be sent, if it is new. */
     public void leaves(final SyntheticCall call, final Placement placement) {
         final long run = placement.isBooking() ? placement.sequence : 0;
         if (isOn() && (call.recordedToken != placement.token || call.recordedRun != run)) {
@@ -73,7 +72,7 @@ public final class CallRecorder {
         }
     }
 
-    /** It has ended. */
+    /** Records the call's outcome. */
     public void ended(final SyntheticCall call, final CallOutcome outcome) {
         if (isOn()) {
             history.answered(

@@ -41,16 +41,14 @@ public final class ClientLoadTarget implements LoadTarget {
     private final ArrayDeque<SyntheticCall> ended = new ArrayDeque<>();
     private volatile int damaged;
 
-    /** Connects; waits until the client may invoke. Records nothing. */
+    /** Connects and waits until the client is ready. Records no history. */
     public ClientLoadTarget(
             final ClusterHandle cluster, final Duration connectTimeout, final Duration deadline) {
         this(cluster, connectTimeout, deadline, History.NONE);
     }
 
     /**
-     * Connects; waits until the client may invoke.
-     *
-     * @param history takes every call; closed with this.
+     * Connects and waits until the client is ready. Records calls in, and owns, {@code history}.
      */
     public ClientLoadTarget(
             final ClusterHandle cluster,
@@ -74,7 +72,7 @@ public final class ClientLoadTarget implements LoadTarget {
         }
     }
 
-    /** One of many sessions of a process: connects with its first turns. */
+    /** Creates one of a process's many sessions. It connects when it is first polled. */
     public ClientLoadTarget(
             final InvokeClientContext context,
             final Duration deadline,
@@ -93,43 +91,39 @@ public final class ClientLoadTarget implements LoadTarget {
         client = InvokeClient.connect(context.listener(new Listener()));
     }
 
-    /** What it sends through; to be asked, not to be used. */
+    /** Returns the underlying client, for reading its state but not for making calls. */
     public InvokeClient client() {
         return client;
     }
 
-    /** From now on each call goes through the log. */
+    /** Disables bookings, so that every later call goes through the Raft log. */
     public ClientLoadTarget withoutBookings() {
         mayBook = false;
         return this;
     }
 
-    /** From now on a call may run more than once, or must not. */
+    /** Sets whether later calls may run more than once. */
     public void safeToRepeat(final boolean isSafe) {
         safeToRepeat = isSafe;
     }
 
-    /**
-     * From now on calls carry so many bytes, and must have them back.
-     *
-     * @param bytes 8: the run time alone; or 24 to 65,536.
-     */
+    /** Sets the payload size: 8 bytes for only the run time, or 24 to 65,536 to have it echoed. */
     public void payloadBytes(final int bytes) {
         payloadBytes = bytes;
         ended.clear();
     }
 
-    /** Every tenth call is longer than a window each way, and every other of them a stream. */
+    /** Gives every tenth call a 300 kB payload and result, and streams every second such result. */
     public void withTransfers() {
         hasTransfers = true;
     }
 
-    /** Completed calls whose result was not what it must be. */
+    /** Returns the number of completed calls whose result differed from the expected echo. */
     public int damagedResults() {
         return damaged;
     }
 
-    /** Makes a function known; its index is the number of calls of this method before. */
+    /** Registers a function. Functions are indexed from 0 in the order of registration. */
     public void function(final String tenant, final String name) {
         handles = Arrays.copyOf(handles, handles.length + 1);
         handles[handles.length - 1] = client.function(tenant, name);
@@ -155,14 +149,14 @@ public final class ClientLoadTarget implements LoadTarget {
         client.invoke(request, call);
     }
 
-    /** Large payloads are used again, or the generator would do little but collect garbage. */
+    /** Reuses finished calls with large payloads, to avoid excessive garbage collection. */
     private SyntheticCall newCall(final int index, final long runNs) {
         if (hasTransfers && index % 10 == 0) {
             final SyntheticCall large =
                     new SyntheticCall(
                             index, runNs,
-                            300_000); // A stream that has begun is not repeated, which drills
-            // expect of what is safe to.
+                            300_000); // Started streams are never retried, so calls that drills
+                                      // expect to be retried use none.
             large.streamed = index % 20 == 0 && !safeToRepeat ? new StreamHash() : null;
             return large;
         }
@@ -231,7 +225,6 @@ public final class ClientLoadTarget implements LoadTarget {
         history.close();
     }
 
-    /** Its calls ask for this zone from now on. */
     public void preferZone(final int preferred) {
         zone = preferred;
     }

@@ -4,9 +4,8 @@ import io.berth.wire.SplitMix;
 import java.util.Arrays;
 
 /**
- * Which function each call of a load goes to, fixed by the number of the call and a seed: in turn,
- * or by popularity (Zipf: the function of rank r is called in proportion to 1 / r^s), and a share
- * of the calls to functions that are called so seldom that none is warm any more. Immutable.
+ * Chooses each call's function from the call's number and a seed, round-robin or by Zipf
+ * popularity. A share of the calls may go to functions called too rarely to stay warm. Immutable.
  */
 public final class FunctionMix {
     private final int functions;
@@ -31,16 +30,12 @@ public final class FunctionMix {
         this.seed = seed;
     }
 
-    /** One function after the other. */
+    /** Returns a mix that calls the functions round-robin. */
     public static FunctionMix inTurn(final int functions) {
         return new FunctionMix(functions, null, 0, 0, 0);
     }
 
-    /**
-     * By popularity.
-     *
-     * @param exponent s, above 0.
-     */
+    /** Returns a mix that calls the function of rank r in proportion to 1 / r^exponent. */
     public static FunctionMix zipf(final int functions, final double exponent, final long seed) {
         final double[] upTo = new double[functions];
         double sum = 0;
@@ -55,27 +50,26 @@ public final class FunctionMix {
     }
 
     /**
-     * The same, with a share of the calls, evenly spread, to further functions, each in turn.
+     * Returns a copy that sends an evenly spread share of the calls to extra, cold functions.
      *
-     * @param ratio of the calls, 0 to 1.
-     * @param further number of those functions: as many as it takes for each to be cold again when
-     *     its turn comes.
+     * @param ratio that share, from 0 to 1.
+     * @param further the number of extra functions, enough for each to be cold at its next call.
      */
     public FunctionMix withCold(final double ratio, final int further) {
         return new FunctionMix(functions, popularUpTo, ratio, further, seed);
     }
 
-    /** Number of the functions without those for cold calls. */
+    /** Returns the number of functions, excluding those for cold calls. */
     public int functions() {
         return functions;
     }
 
-    /** Number of further functions, for cold calls; their indices follow. */
+    /** Returns the number of extra functions for cold calls, which have the highest indexes. */
     public int coldFunctions() {
         return coldFunctions;
     }
 
-    /** Share of the calls that goes to them. */
+    /** Returns the share of the calls that go to the cold functions. */
     public double coldRatio() {
         return coldRatio;
     }

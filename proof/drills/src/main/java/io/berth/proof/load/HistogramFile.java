@@ -12,7 +12,7 @@ import java.nio.file.Path;
 public final class HistogramFile {
     private HistogramFile() {}
 
-    /** The file of a part: its name goes before the ending. */
+    /** Returns the path with "-part" inserted before the file extension. */
     public static Path beside(final Path file, final String part) {
         final String name = file.getFileName().toString();
         final int dot = name.lastIndexOf('.');
@@ -22,7 +22,7 @@ public final class HistogramFile {
                         : name.substring(0, dot) + "-" + part + name.substring(dot));
     }
 
-    /** Writes it anew. */
+    /** Writes the distribution, replacing any existing file. */
     public static void write(final Path file, final LatencySummary latencies) {
         try (PrintStream out =
                 new PrintStream(Files.newOutputStream(file), false, StandardCharsets.UTF_8)) {

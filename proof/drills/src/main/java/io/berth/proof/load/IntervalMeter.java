@@ -8,8 +8,8 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
 
 /**
- * Cuts a load into intervals without stopping it: the load's thread records, one other thread takes
- * what was recorded since it last did.
+ * Splits a running load's statistics into intervals. The load's thread records calls, and one other
+ * thread collects each interval.
  */
 public final class IntervalMeter implements Consumer<LoadCall> {
     private static final long LOWEST_NS = 1_000;
@@ -30,7 +30,7 @@ public final class IntervalMeter implements Consumer<LoadCall> {
     private volatile int rejected;
     private volatile int lost;
 
-    // Of the thread that takes intervals.
+    // Used only by the thread that collects intervals.
     private Histogram total;
     private Histogram placement;
     private int takenSent;
@@ -65,12 +65,11 @@ public final class IntervalMeter implements Consumer<LoadCall> {
     }
 
     /**
-     * Takes what was recorded since the last time.
+     * Returns what was recorded since the previous call.
      *
-     * @param fromNs when that was, from the start of what is measured.
-     * @param toNs now.
-     * @param sent calls made since the start.
-     * @param elections leadership terms that have begun since the start.
+     * @param fromNs the interval's start, relative to the start of the measurement.
+     * @param sent the total number of calls made so far.
+     * @param elections the total number of elections so far.
      */
     public LoadInterval take(
             final long fromNs, final long toNs, final int sent, final long elections) {
@@ -116,7 +115,7 @@ public final class IntervalMeter implements Consumer<LoadCall> {
         return placement;
     }
 
-    /** Value that so many percent do not exceed, in microseconds; 0 when there is none. */
+    /** Returns a percentile of a nanosecond histogram in microseconds, or 0 if it is empty. */
     public static long us(final Histogram histogram, final double percent) {
         return histogram.getTotalCount() == 0
                 ? 0

@@ -12,17 +12,16 @@ public final class LatencySummary {
 
     private final Histogram histogram = new Histogram(LOWEST_NS, HIGHEST_NS, 3);
 
-    /** Adds one latency; what is below 0 or above an hour counts as the bound. */
+    /** Records a latency, clamped to between 0 and one hour. */
     public void record(final long latencyNs) {
         histogram.recordValue(Math.min(HIGHEST_NS, Math.max(0, latencyNs)));
     }
 
-    /** Number of latencies. */
     public long count() {
         return histogram.getTotalCount();
     }
 
-    /** Latency in microseconds that {@code percent} of all do not exceed; 0 when there is none. */
+    /** Returns a percentile in microseconds, or 0 if nothing was recorded. */
     public long percentileUs(final double percent) {
         return count() == 0 ? 0 : Math.round(histogram.getValueAtPercentile(percent) / NS_PER_US);
     }
@@ -42,7 +41,7 @@ public final class LatencySummary {
         return map;
     }
 
-    /** As {@code "p50 / p99 / p99.9 / max"} in milliseconds, for people. */
+    /** Formats the latencies as "p50 / p99 / p99.9 / max" in milliseconds. */
     public String toText() {
         return String.format(
                 java.util.Locale.ROOT,

@@ -6,18 +6,15 @@ import io.berth.client.protocol.EndReason;
 import io.berth.schemas.protocol.PlacementKind;
 
 /**
- * One call of a load and how it ended. Times on {@link System#nanoTime()}.
+ * One call of a load and its outcome. Times are {@link System#nanoTime()} values.
  *
- * @param index number in the schedule.
- * @param end how it ended for the caller.
- * @param reason why.
- * @param kind how its last placement was made.
- * @param startNs when it was meant to start.
+ * @param index the call's position in the schedule.
+ * @param kind the kind of its last placement.
+ * @param startNs its intended start.
  * @param placedNs when its first placement arrived, or {@link #NEVER}.
- * @param endNs when its end was known.
- * @param workerId worker of its last placement, 0: none.
- * @param token of its last placement, 0: none.
- * @param requests that were made for it: more than one where it was repeated.
+ * @param workerId the worker of its last placement, or 0 without a placement.
+ * @param token the token of its last placement, or 0 without a placement.
+ * @param requests the number of attempts, including retries.
  */
 public record LoadCall(
         int index,
@@ -33,7 +30,6 @@ public record LoadCall(
     /** Value of {@code placedNs} where there was no placement. */
     public static final long NEVER = CallOutcome.NEVER;
 
-    /** A call that has ended. @param index number in the schedule. */
     public static LoadCall of(final int index, final CallOutcome outcome) {
         return new LoadCall(
                 index,
@@ -53,7 +49,7 @@ public record LoadCall(
         return end == ClientEnd.RAN && reason == EndReason.NONE;
     }
 
-    /** Whether its end says that it went with its worker, run or not. */
+    /** Returns whether the call failed because its worker was lost. It may or may not have run. */
     public boolean isLost() {
         return end != ClientEnd.RAN && reason == EndReason.WORKER_LOST;
     }
@@ -62,17 +58,17 @@ public record LoadCall(
         return placedNs != NEVER;
     }
 
-    /** Whether it was meant to start in a window. */
+    /** Returns whether the call's intended start lies in the window. */
     public boolean startedIn(final long fromNs, final long toNs) {
         return startNs - fromNs >= 0 && startNs - toNs < 0;
     }
 
-    /** How it ended, for a person. */
+    /** Returns the outcome and its reason as text, such as {@code NOT_RUN(QUEUE_FULL)}. */
     public String endText() {
         return end + (reason == EndReason.NONE ? "" : "(" + reason + ")");
     }
 
-    /** From its intended start to its end. */
+    /** Returns the time from the call's intended start to its outcome. */
     public long lengthNs() {
         return endNs - startNs;
     }

@@ -6,19 +6,17 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Sends a schedule through a target, open loop: what is due is sent, however late the answers to
- * what came before. Every invocation carries the time it was meant to start, so a sender that falls
- * behind hides nothing (no coordinated omission). One thread; {@link #sent()} and {@link #ended()}
- * may be read from others.
+ * Sends a schedule's calls when they are due, without waiting for earlier responses (open loop).
+ * Latency counts from each call's intended start, which avoids coordinated omission. Only {@link
+ * #sent()} and {@link #ended()} may be called from other threads.
  */
 public final class LoadGenerator {
-    /** So often who watches is asked at the least. */
+    /**
+     * The longest idle time, so that the callbacks of {@link #run} are called at least this often.
+     */
     private static final long LONGEST_TURN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /**
-     * Most invocations sent in one turn, so that answers are heard also while the sender catches
-     * up.
-     */
+    /** The most calls sent per iteration, so that responses are polled while catching up. */
     private static final int MAX_PER_TURN = 16;
 
     private final LoadSchedule schedule;
@@ -32,28 +30,24 @@ public final class LoadGenerator {
         this.target = target;
     }
 
-    /** Invocations sent so far. */
     public int sent() {
         return sent;
     }
 
-    /** Invocations that have ended so far. */
     public int ended() {
         return ended;
     }
 
-    /** When the load started, on {@link System#nanoTime()}; 0 before. */
+    /** Returns the {@link System#nanoTime()} at which the load started, or 0 until then. */
     public long startNs() {
         return startNs;
     }
 
     /**
-     * Sends everything and waits for every end, but no longer than {@code drainNs} after the last
-     * one was sent.
+     * Sends all calls and waits for their outcomes, at most {@code drainNs} after the last send.
      *
-     * @param listener hears every end.
-     * @param goesOn asked now and then; once it says false, nothing more is sent or waited for.
-     * @param eachTurn run at every turn with the time; must be short.
+     * @param goesOn is polled in every iteration; false aborts the run.
+     * @param eachTurn is called with the current time in every iteration, and must be quick.
      */
     public void run(
             final Consumer<LoadCall> listener,

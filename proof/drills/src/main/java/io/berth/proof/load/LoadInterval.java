@@ -7,22 +7,14 @@ import java.util.function.ToIntFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came of a load in a piece of time: of the calls that ended in it. Latencies in microseconds,
- * from the intended start.
+ * Statistics of the calls that finished in one interval. Latencies count from the intended start.
  *
- * @param fromS seconds from the start of what is measured, a fraction.
- * @param lengthS its length.
- * @param sent calls made.
- * @param completed calls whose function returned.
- * @param cold of the placed ones, those that waited for a sandbox to start.
- * @param placed calls that were placed.
+ * @param fromS the interval's start, in seconds after the start of the measurement.
+ * @param cold placed calls that waited for a sandbox to start.
  * @param rejected calls that certainly did not run.
- * @param lost calls whose end is not known.
- * @param p50Us median of completed calls.
- * @param p99Us their 99th percentile.
- * @param maxUs the longest.
- * @param placementP99Us 99th percentile until placed.
- * @param elections leadership terms that began.
+ * @param lost calls with an unknown outcome or a lost worker.
+ * @param p50Us the median latency of completed calls; p99Us and maxUs cover the same calls.
+ * @param placementP99Us the 99th percentile of the time until placement.
  */
 public record LoadInterval(
         double fromS,
@@ -40,13 +32,7 @@ public record LoadInterval(
         long elections) {
     private static final double HUNDRED = 100;
 
-    /**
-     * Several intervals that follow each other, as one.
-     *
-     * @param parts at least one.
-     * @param total latencies of all of them.
-     * @param placement latencies until placed.
-     */
+    /** Merges one or more consecutive intervals, given the histograms that cover all of them. */
     public static LoadInterval merged(
             final List<LoadInterval> parts, final Histogram total, final Histogram placement) {
         return new LoadInterval(
@@ -70,12 +56,10 @@ public record LoadInterval(
         return parts.stream().mapToInt(count).sum();
     }
 
-    /** Calls completed a second. */
     public double completedPerS() {
         return lengthS <= 0 ? 0 : completed / lengthS;
     }
 
-    /** Calls made a second. */
     public double sentPerS() {
         return lengthS <= 0 ? 0 : sent / lengthS;
     }
@@ -85,7 +69,6 @@ public record LoadInterval(
         return placed == 0 ? 0 : HUNDRED * cold / placed;
     }
 
-    /** The JSON object. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("fromS", rounded(fromS));

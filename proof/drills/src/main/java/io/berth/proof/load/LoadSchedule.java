@@ -1,28 +1,19 @@
 package io.berth.proof.load;
 
-/**
- * When which function is called, fixed before the load starts: the sender never decides by what it
- * sees.
- */
+/** The time and function of every call of a load. They never depend on the responses. */
 public interface LoadSchedule {
     /** Number of invocations. */
     int size();
 
-    /**
-     * When invocation {@code i} is meant to start, in nanoseconds from the start of the load; never
-     * falls with {@code i}.
-     */
+    /** Returns the intended start of call {@code i} after the load's start; never decreases. */
     long arrivalNs(int i);
 
-    /** Which function invocation {@code i} calls, as an index into those the load was given. */
+    /** Returns the index of the function that call {@code i} invokes. */
     int functionIndex(int i);
 
-    /**
-     * No invocation after the first {@code count}, where the end of the schedule is open. Called by
-     * the thread of the load only.
-     */
+    /** Ends an open-ended schedule after {@code count} calls. Call only on the load's thread. */
     default void endAfter(final int count) {
-        // Its end was fixed from the start.
+        // A schedule of fixed length ignores this.
     }
 
     /** How long the synthetic run of invocation {@code i} takes, in nanoseconds. */

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Counts and latencies of a load. Latencies run from the intended start; the total ones, of
- * completed invocations, hold the run time. Not thread safe.
+ * Counts and latencies of a load. Latencies count from the intended start, and total latencies
+ * include the run time. Not thread safe.
  */
 public final class LoadTally implements Consumer<LoadCall> {
     private static final List<PlacementKind> KINDS =
@@ -60,7 +60,7 @@ public final class LoadTally implements Consumer<LoadCall> {
         return map.computeIfAbsent(kind, unused -> new LatencySummary());
     }
 
-    /** Invocations with an end. */
+    /** Returns the number of invocations with any outcome. */
     public int ended() {
         return ended;
     }
@@ -70,12 +70,12 @@ public final class LoadTally implements Consumer<LoadCall> {
         return completed;
     }
 
-    /** Invocations that ran and ended with a function error, at the time limit or by a cancel. */
+    /** Returns the number of invocations that ran but failed, timed out or were cancelled. */
     public int functionErrors() {
         return functionErrors;
     }
 
-    /** Invocations whose end is unknown, or LOST with their worker. */
+    /** Returns the number of invocations with an unknown outcome or a lost worker. */
     public int lostEnds() {
         return lostEnds;
     }
@@ -85,7 +85,6 @@ public final class LoadTally implements Consumer<LoadCall> {
         return rejections.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** Reasons of those that did not run, with counts. */
     public Map<String, Integer> rejectedByReason() {
         final Map<String, Integer> map = new LinkedHashMap<>();
         rejections.forEach((reason, count) -> map.put(reason.name(), count));
@@ -102,32 +101,32 @@ public final class LoadTally implements Consumer<LoadCall> {
         return of(placements, kind).count();
     }
 
-    /** Share of placements that took an idle sandbox at once, 0 to 1; 0 when there was none. */
+    /** Returns the fraction of placements that found an idle sandbox, or 0 without placements. */
     public double warmRate() {
         return placed == 0 ? 0 : (double) placed(PlacementKind.WARM) / placed;
     }
 
-    /** Intended start to result, all completed invocations. */
+    /** Returns the latencies from intended start to result, of all completed invocations. */
     public LatencySummary total() {
         return total;
     }
 
-    /** Intended start to result, completed invocations placed this way. */
+    /** Returns {@link #total()} for the invocations with this kind of placement. */
     public LatencySummary total(final PlacementKind kind) {
         return of(totals, kind);
     }
 
-    /** Intended start to the first placement's arrival. */
+    /** Returns the latencies from intended start to the arrival of the first placement. */
     public LatencySummary placement() {
         return placement;
     }
 
-    /** Intended start to the first placement's arrival, of invocations placed this way. */
+    /** Returns {@link #placement()} for the invocations with this kind of placement. */
     public LatencySummary placement(final PlacementKind kind) {
         return of(placements, kind);
     }
 
-    /** All latencies for a report, and those of each kind of placement apart. */
+    /** Returns the latencies for a JSON report, overall and by kind of placement. */
     public Map<String, Object> latencies() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("latencyUs", total.toMap());
@@ -146,7 +145,7 @@ public final class LoadTally implements Consumer<LoadCall> {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Prints them. @param least placements that a kind must have had to be there. */
+    /** Prints a latency table, omitting placement kinds with fewer than {@code least} calls. */
     public void printLatencies(final PrintStream out, final int least) {
         final List<Latencies> rows = new ArrayList<>();
         rows.add(new Latencies("all", placed, placement, total));
@@ -168,7 +167,7 @@ public final class LoadTally implements Consumer<LoadCall> {
     private record Latencies(
             String name, long count, LatencySummary placement, LatencySummary total) {}
 
-    /** Writes the distributions: totals to {@code file}, the parts beside it. */
+    /** Writes total latencies to {@code file}, and the other distributions to sibling files. */
     public void writeHistograms(final Path file) {
         HistogramFile.write(file, total);
         HistogramFile.write(HistogramFile.beside(file, "placement"), placement);

@@ -4,30 +4,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/**
- * What a load is sent through: one client, used by the one thread of the load. Never blocks but in
- * {@link #idle}.
- */
+/** A client through which a load's single thread sends calls. Only {@link #idle} may block. */
 public interface LoadTarget extends AutoCloseable {
-    /** Sends one invocation; its end comes to the listener from {@link #poll()}, exactly once. */
+    /** Sends an invocation. {@link #poll()} passes its outcome to the listener exactly once. */
     void invoke(int index, int functionIndex, long runNs, long intendedStartNs);
 
-    /** Does what is due. @return amount of work, 0: nothing was to do. */
+    /** Does pending work and returns the amount done, or 0 if there was none. */
     int poll();
 
-    /**
-     * Waits after a turn without work, until there may be some. One that can't be woken looks again
-     * and again.
-     *
-     * @param longestNs until the next invocation.
-     */
+    /** Waits up to {@code longestNs} if {@code work} is 0. By default, parks for at most 50 µs. */
     default void idle(final int work, final long longestNs) {
         if (work == 0) {
             LockSupport.parkNanos(Math.min(longestNs, TimeUnit.MICROSECONDS.toNanos(50)));
         }
     }
 
-    /** Where ends go. */
+    /** Sets the listener that receives finished calls. */
     void listener(Consumer<LoadCall> listener);
 
     @Override

@@ -3,8 +3,8 @@ package io.berth.proof.load;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Arrivals at even distances until an end is set, the functions in turn; or a number of them at
- * once. The end may be set by the thread of the load only.
+ * A schedule of evenly spaced calls that lasts until the load's thread ends it, or a single batch
+ * of simultaneous calls. Functions are called round-robin.
  */
 public final class OpenEndedRate implements LoadSchedule {
     private static final long EVEN = -1;
@@ -28,19 +28,19 @@ public final class OpenEndedRate implements LoadSchedule {
         this.delayNs = delayNs;
     }
 
-    /** {@code ratePerSecond} calls a second over {@code functions} functions, from now on. */
+    /** Returns an open-ended schedule at a constant rate. */
     public static OpenEndedRate steady(
             final int ratePerSecond, final int functions, final long runNs) {
         return new OpenEndedRate(ratePerSecond, functions, runNs, Integer.MAX_VALUE, EVEN);
     }
 
-    /** {@code count} calls at once, {@code delayNs} after the start. */
+    /** Returns a schedule of {@code count} simultaneous calls, {@code delayNs} after the start. */
     public static OpenEndedRate batch(
             final int count, final int functions, final long runNs, final long delayNs) {
         return new OpenEndedRate(1, functions, runNs, count, delayNs);
     }
 
-    /** A batch has its end from the start. */
+    /** Ends a steady schedule. A batch keeps its fixed size. */
     @Override
     public void endAfter(final int count) {
         if (delayNs == EVEN) {

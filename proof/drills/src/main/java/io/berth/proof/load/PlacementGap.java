@@ -4,12 +4,10 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Finds the longest time without a placement while placements were asked for: what the clients of a
- * cluster that lost its leader see of it. Works on what is recorded of each invocation when it has
- * ended; what is still open does not count yet. Safe from several threads.
+ * Finds the longest time in which calls waited but none was placed, which is how clients experience
+ * a failover. Only finished calls count. Thread safe.
  *
- * <p>Holds three numbers for each invocation until {@link #forgetBefore}; a long run calls that now
- * and then.
+ * <p>Memory grows with every call, so a long run must call {@link #forgetBefore} periodically.
  */
 public final class PlacementGap implements Consumer<LoadCall> {
     private static final int FIRST_SIZE = 1_024;
@@ -20,25 +18,22 @@ public final class PlacementGap implements Consumer<LoadCall> {
     private int size;
 
     /**
-     * A time without a placement while placements were asked for.
+     * A period in which calls waited but none was placed.
      *
-     * @param fromNs the placement before, or when something began to wait.
-     * @param toNs the next placement, or when nothing waited any more.
+     * @param fromNs the later of the previous placement and the time when a call started waiting.
+     * @param toNs the next placement, or the time when no call was waiting any more.
      */
     public record Gap(long fromNs, long toNs) {
-        /** Its length. */
         public long ns() {
             return toNs - fromNs;
         }
     }
 
     /**
-     * One invocation has ended. Times on {@link System#nanoTime()}.
+     * Records a finished call. Times are {@link System#nanoTime()} values.
      *
-     * @param asked when it was meant to start.
-     * @param placed when its first placement arrived, or {@link LoadCall#NEVER}: then it waited for
-     *     one until it ended.
-     * @param ended when its end was known.
+     * @param asked the intended start.
+     * @param placed the first placement, or {@link LoadCall#NEVER} if it waited until it ended.
      */
     public synchronized void record(final long asked, final long placed, final long ended) {
         if (size == askedNs.length) {
@@ -57,12 +52,12 @@ public final class PlacementGap implements Consumer<LoadCall> {
         record(call.startNs(), call.placedNs(), call.endNs());
     }
 
-    /** In place of {@link #accept}, for gaps between results. */
+    /** Replaces {@link #accept} to measure gaps between results instead of placements. */
     public void acceptResult(final LoadCall call) {
         record(call.startNs(), call.isOk() ? call.endNs() : LoadCall.NEVER, call.endNs());
     }
 
-    /** Drops what had its placement, or its end without one, before a time. */
+    /** Discards the calls that stopped waiting for a placement before {@code ns}. */
     public synchronized void forgetBefore(final long ns) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
@@ -76,21 +71,16 @@ public final class PlacementGap implements Consumer<LoadCall> {
         size = kept;
     }
 
-    /** Invocations held. */
     public synchronized int size() {
         return size;
     }
 
-    /**
-     * The longest gap in nanoseconds that overlaps a window. A gap begins with the placement
-     * before, or when something began to wait for one, whichever is later; it ends with the next
-     * placement, or when nothing waits any more.
-     */
+    /** Returns the length of the longest {@link Gap} that overlaps the window. */
     public long longestNs(final long fromNs, final long toNs) {
         return longest(fromNs, toNs).ns();
     }
 
-    /** As {@link #longestNs}, with its place in time; of length 0 when there is none. */
+    /** Returns the longest gap that overlaps the window, or a gap of length 0 if there is none. */
     public synchronized Gap longest(final long fromNs, final long toNs) {
         final long[] asks = Arrays.copyOf(askedNs, size);
         final long[] waits = new long[size];
@@ -109,9 +99,8 @@ public final class PlacementGap implements Consumer<LoadCall> {
     }
 
     /**
-     * Walks over the ends of waits in order. Which invocation waits does not matter, only whether
-     * any does: by count, ask number {@code i} is the first that cannot have been among the waits
-     * that ended before.
+     * Scans the sorted ends of the waits. If the i-th earliest request comes after the first i
+     * waits have ended, no call was waiting in between, so a new gap starts at that request.
      */
     private static Gap longest(
             final long[] asks,

@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many calls a second are sent over time: steady at first, then growing evenly up to a rate,
- * with bursts in which the rate of that moment is multiplied. Times count from the start of the
- * load. Immutable.
+ * A load's call rate over time: a steady lead-in, a linear ramp, and bursts that multiply the rate.
+ * Times count from the start of the load. Immutable.
  *
- * <p>Made of pieces in which the rate is a straight line, so that the moment of a call can be
- * computed from its number, without a walk over the calls before it.
+ * <p>The rate is piecewise linear, so a call's time can be computed directly from its number.
  */
 public final class RateShape {
     private static final double NS_PER_S = 1e9;
@@ -24,14 +22,8 @@ public final class RateShape {
     private final double endS;
     private final int calls;
 
-    /**
-     * Growth of the rate.
-     *
-     * @param fromPerSecond rate at its beginning.
-     * @param length how long it takes.
-     */
+    /** A linear change of the rate, from {@code fromPerSecond} to the final rate. */
     public record Ramp(int fromPerSecond, Duration length) {
-        /** Checks the ranges. */
         public Ramp {
             if (fromPerSecond < 1 || length.isNegative() || length.isZero()) {
                 throw new IllegalArgumentException("a ramp begins at 1 a second and has a length");
@@ -39,15 +31,8 @@ public final class RateShape {
         }
     }
 
-    /**
-     * Bursts that come back: each is the last part of its period.
-     *
-     * @param factor by which the rate is multiplied.
-     * @param length of a burst.
-     * @param period from one to the next.
-     */
+    /** Periodic bursts that multiply the rate by {@code factor} at the end of each period. */
     public record Bursts(double factor, Duration length, Duration period) {
-        /** Checks the ranges. */
         public Bursts {
             if (!(factor > 0) || length.isNegative() || length.isZero()) {
                 throw new IllegalArgumentException("bursts have a factor and a length above 0");
@@ -59,11 +44,11 @@ public final class RateShape {
     }
 
     /**
-     * @param ratePerSecond that is reached in the end.
-     * @param leadIn time at the first rate before ramp and bursts begin.
-     * @param length of what follows.
-     * @param ramp null: none.
-     * @param bursts null: none.
+     * @param ratePerSecond the final rate.
+     * @param leadIn the time at the initial rate before ramp and bursts start.
+     * @param length the time after the lead-in.
+     * @param ramp null for no ramp.
+     * @param bursts null for no bursts.
      */
     public RateShape(
             final int ratePerSecond,
@@ -100,7 +85,7 @@ public final class RateShape {
     }
 
     private static int count(final double total) {
-        // A sum of fractions may miss a whole number by a hair.
+        // Floating-point sums may fall just short of a whole number.
         final double whole = Math.floor(total + 1e-6);
         if (whole > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("more than " + Integer.MAX_VALUE + " invocations");
@@ -141,12 +126,11 @@ public final class RateShape {
         return duration.toNanos() / NS_PER_S;
     }
 
-    /** Number of calls in all. */
     public int calls() {
         return calls;
     }
 
-    /** When call {@code i}, from 0, is meant to start; never falls with {@code i}. */
+    /** Returns the intended start of call {@code i}, counted from 0; never decreases. */
     public long arrivalNs(final int i) {
         final int found = Arrays.binarySearch(callsBefore, i);
         int piece = found >= 0 ? found : -found - 2;
@@ -159,7 +143,7 @@ public final class RateShape {
         return Math.round((startS[piece] + forS) * NS_PER_S);
     }
 
-    /** Calls that are meant to start before a moment. */
+    /** Returns the number of calls whose intended start is before {@code moment}. */
     public int callsBefore(final Duration moment) {
         final long ns = moment.toNanos();
         int low = 0;
@@ -175,7 +159,7 @@ public final class RateShape {
         return low;
     }
 
-    /** The rate that is meant at a moment, a second. */
+    /** Returns the planned calls per second at this time. */
     public double rateAt(final long ns) {
         final double s = ns / NS_PER_S;
         final int found = Arrays.binarySearch(startS, s);
@@ -183,7 +167,7 @@ public final class RateShape {
         return s >= endS ? 0 : startRate[piece] + slope[piece] * (s - startS[piece]);
     }
 
-    /** The highest rate that is meant at any time, a second. */
+    /** Returns the highest planned rate in calls per second. */
     public double peakRate() {
         double peak = 0;
         for (int i = 0; i < startS.length; i++) {
@@ -194,7 +178,7 @@ public final class RateShape {
         return peak;
     }
 
-    /** Length of it all. */
+    /** Returns the load's duration, including the lead-in. */
     public long lengthNs() {
         return Math.round(endS * TimeUnit.SECONDS.toNanos(1));
     }

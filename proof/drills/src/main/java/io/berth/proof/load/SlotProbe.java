@@ -5,9 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Shows that no slot of a function has leaked, and none is given too many, without any counter:
- * exactly as many calls as it may run at once are made at once, and must all run at the same time.
- * One slot that is held by nobody would keep the last of them waiting until another has ended.
+ * Detects leaked slots without trusting any counter: it makes as many simultaneous calls as the
+ * function's concurrency limit allows. A leaked slot would keep one call waiting for another.
  */
 public final class SlotProbe {
     private static final Duration OFTEN = Duration.ofNanos(200_000);
@@ -15,12 +14,10 @@ public final class SlotProbe {
     private SlotProbe() {}
 
     /**
-     * What a probe saw.
+     * The result of a probe.
      *
-     * @param calls made at once.
-     * @param completed of them.
-     * @param together of them that were placed before the first had ended.
-     * @param otherEnd how one that did not complete ended, empty: all did.
+     * @param together the calls that were placed before the first call finished.
+     * @param otherEnd the outcome of one failed call, or "" if all completed.
      */
     public record Seen(int calls, int completed, int together, String otherEnd) {
         private static Seen of(final int calls, final List<LoadCall> ended) {
@@ -57,13 +54,12 @@ public final class SlotProbe {
     }
 
     /**
-     * Probes the function that the target knows as {@code functionIndex}. Nothing else may call it
-     * meanwhile, and the workers must have room for as many sandboxes.
+     * Probes a function that no other client is calling. The workers must have enough capacity.
      *
-     * @param target used by this thread alone; its listener is replaced.
-     * @param limit how many runs the function may have at once.
-     * @param runTime long against what a cold start takes, as every call has to begin within it.
-     * @param patience after which no end is waited for any more.
+     * @param target the client, used only by this thread; its listener is replaced.
+     * @param limit the function's concurrency limit.
+     * @param runTime each call's duration, which must be much longer than a cold start.
+     * @param patience how long to wait for the outcomes.
      */
     public static Seen run(
             final LoadTarget target,

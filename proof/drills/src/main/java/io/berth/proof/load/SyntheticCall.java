@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One call of a synthetic function: its payload is its run time in nanoseconds, little-endian. A
- * longer payload holds its number, too, and asks to be sent back (see {@link SyntheticPayload}).
+ * A call of a synthetic function, whose payload is the run time in nanoseconds, little-endian. A
+ * longer payload also holds the call's index and requests an echo (see {@link SyntheticPayload}).
  */
 public final class SyntheticCall implements PayloadSource {
     private static final int ECHO_AT = Long.BYTES;
@@ -19,30 +19,23 @@ public final class SyntheticCall implements PayloadSource {
     private final UnsafeBuffer payload;
     private int index;
 
-    /** Its number in the history of its process. */
+    /** The call's number in its process's history. */
     long recorded;
 
-    /** Token under which its payload left last, as far as that was recorded. */
+    /** The token of the last placement that was recorded in the history. */
     long recordedToken;
 
-    /** Number of that run under a booking, else 0. */
+    /** The last recorded placement's sequence number in its booking, or 0 without a booking. */
     long recordedRun;
 
-    /** Of what has come of its result; null: it wants no stream. */
+    /** The hash of the result streamed so far, or null if the call does not stream. */
     StreamHash streamed;
 
-    /**
-     * @param index number of the call in its load.
-     * @param runNs how long the function is to run.
-     */
     public SyntheticCall(final int index, final long runNs) {
         this(index, runNs, Long.BYTES);
     }
 
-    /**
-     * @param payloadBytes 8, or at least {@link SyntheticPayload#MIN_ECHO_LENGTH}: then the result
-     *     is the payload.
-     */
+    /** {@code payloadBytes} is 8, or at least {@link SyntheticPayload#MIN_ECHO_LENGTH} to echo. */
     SyntheticCall(final int index, final long runNs, final int payloadBytes) {
         payload = new UnsafeBuffer(new byte[payloadBytes]);
         if (echoes()) {
@@ -54,7 +47,7 @@ public final class SyntheticCall implements PayloadSource {
         again(index, runNs);
     }
 
-    /** Makes it another call, once its own has ended. */
+    /** Reuses this object for another call after its previous call has finished. */
     void again(final int newIndex, final long runNs) {
         index = newIndex;
         recorded = 0;

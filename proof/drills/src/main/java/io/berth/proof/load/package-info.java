@@ -1,2 +1,2 @@
-/** Open-loop load through the real client, and what came of it. */
+/** Open-loop load generation through the real client, and statistics of the outcomes. */
 package io.berth.proof.load;

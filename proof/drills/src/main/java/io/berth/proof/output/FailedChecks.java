@@ -4,16 +4,16 @@ import io.berth.history.HistoryReport;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What of a measurement does not hold, in words. */
+/** Collects the messages of a measurement's failed checks. */
 public final class FailedChecks {
     private final List<String> all = new ArrayList<>();
 
-    /** There must be none of these. @param what the rest of the sentence after their number. */
+    /** Adds the failure "count what", such as "3 calls are lost", unless the count is 0. */
     public FailedChecks none(final long count, final String what) {
         return unless(count == 0, count + " " + what);
     }
 
-    /** This must hold, else there is something to say. */
+    /** Adds {@code complaint} as a failure unless the condition holds. */
     public FailedChecks unless(final boolean holds, final String complaint) {
         if (!holds) {
             all.add(complaint);
@@ -21,7 +21,7 @@ public final class FailedChecks {
         return this;
     }
 
-    /** Every promise must be kept. @param history null: none was recorded. */
+    /** Adds the history's violations. {@code history} is null if none was recorded. */
     public FailedChecks of(final HistoryReport history) {
         if (history != null && !history.holds()) {
             all.add(history.complaint());
@@ -33,7 +33,6 @@ public final class FailedChecks {
         return all.isEmpty();
     }
 
-    /** One line. */
     public String toText() {
         return String.join(", ", all);
     }

@@ -22,11 +22,11 @@ import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.Styler;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/** Charts in one picture, PNG or SVG by the ending of the file. Needs no screen. */
+/** Draws charts into one PNG or SVG file, depending on its extension. Needs no display. */
 public final class PlotFile {
     private PlotFile() {}
 
-    /** Says early that a file has an ending that cannot be drawn; nothing when it is null. */
+    /** Rejects a file name that ends in neither .png nor .svg. Accepts null. */
     public static void checkEnding(final Path file) {
         if (file != null && !isPng(file) && !isSvg(file)) {
             throw new UserError("--plot " + file + " ends neither with .png nor with .svg");
@@ -41,14 +41,10 @@ public final class PlotFile {
         return file.toString().toLowerCase(Locale.ROOT).endsWith(".svg");
     }
 
-    /**
-     * Draws charts of one size, some to a row.
-     *
-     * @param maker makes them; at least one.
-     */
+    /** Draws a grid of charts. {@code maker} must return at least one, all of the same size. */
     public static void write(
             final Path file, final int columns, final Supplier<List<XYChart>> maker) {
-        // Before the first class of AWT is touched: there may be no screen.
+        // Must be set before any AWT class loads, since there may be no display.
         System.setProperty("java.awt.headless", "true");
         try (OutputStream stream = Files.newOutputStream(file)) {
             final List<XYChart> charts = maker.get();
@@ -60,12 +56,12 @@ public final class PlotFile {
         } catch (final IOException ex) {
             throw new UserError("cannot write " + file + ": " + Errors.reason(ex), ex);
         } catch (final InternalError | NoClassDefFoundError | UnsatisfiedLinkError ex) {
-            // A Java runtime without fonts says so only when the first text is drawn.
+            // A Java runtime without fonts fails only when the first text is drawn.
             throw new UserError("this Java cannot draw: " + Errors.reason(ex), ex);
         }
     }
 
-    /** An empty chart, as all of ours look. */
+    /** Returns an empty chart in the common style. */
     public static XYChart chart(
             final int width,
             final int height,
@@ -88,7 +84,7 @@ public final class PlotFile {
         return chart;
     }
 
-    /** Makes the axis of the values logarithmic; it takes none below {@code least}. */
+    /** Makes the y axis logarithmic, with {@code least} as its minimum. */
     public static void logarithmic(final XYChart chart, final double least) {
         chart.getStyler().setYAxisLogarithmic(true);
         chart.getStyler().setYAxisMin(least);
@@ -100,7 +96,7 @@ public final class PlotFile {
         chart.getStyler().setLegendLayout(Styler.LegendLayout.Horizontal);
     }
 
-    /** Adds a line; without points none. */
+    /** Adds a line, unless it has no points. */
     public static void addLine(
             final XYChart chart, final String name, final double[] x, final double[] y) {
         if (x.length > 0) {
@@ -108,7 +104,7 @@ public final class PlotFile {
         }
     }
 
-    /** Marks moments by red lines, which are one series: the legend has one entry. */
+    /** Marks times with vertical red lines, in a single series so that the legend has one entry. */
     public static void addMarks(
             final XYChart chart,
             final String name,
@@ -119,7 +115,7 @@ public final class PlotFile {
         final double[] y = new double[3 * moments.length];
         for (int i = 0; i < x.length; i++) {
             x[i] = moments[i / 3];
-            // Not a number: the line is broken here.
+            // NaN breaks the line between two marks.
             y[i] = i % 3 == 0 ? lowest : i % 3 == 1 ? highest : Double.NaN;
         }
         if (moments.length > 0) {

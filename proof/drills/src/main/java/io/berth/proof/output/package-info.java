@@ -1,2 +1,2 @@
-/** How what was measured is judged and drawn. */
+/** Collects failed checks and draws plots of measurements. */
 package io.berth.proof.output;

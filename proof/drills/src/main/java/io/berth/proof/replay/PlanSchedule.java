@@ -7,18 +7,14 @@ import io.berth.proof.trace.ReplayPlan;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The invocations of a replay, as a load.
- *
- * @param plan what is replayed.
- */
+/** Adapts a replay plan to a load schedule. */
 public record PlanSchedule(ReplayPlan plan) implements LoadSchedule {
     private static final int MAX_QUEUED = 100_000;
 
-    /** Time limits are for stuck runs; a scaled one could be met by a run on a busy machine. */
+    /** Added to each timeout, since a healthy run on a busy machine could exceed a scaled one. */
     private static final long TIMEOUT_ROOM_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The functions that it calls. */
+    /** Returns the settings of the functions that the plan calls. */
     public List<FunctionSettings> functions() {
         return plan.functions().stream().map(PlanSchedule::settings).toList();
     }

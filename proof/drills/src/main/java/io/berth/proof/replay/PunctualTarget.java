@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Notes by how much each invocation is sent after the time it was meant to: a load generator that
- * falls behind must say so, as what it measures then is itself.
+ * Records how late each invocation is sent. A load generator that falls behind must report it,
+ * because it then measures itself instead of the cluster.
  */
 final class PunctualTarget implements LoadTarget {
     private final LoadTarget target;
@@ -17,17 +17,14 @@ final class PunctualTarget implements LoadTarget {
     private final LongConsumer listener;
     private final LatencySummary lateness = new LatencySummary();
 
-    /**
-     * @param clock that intended starts are of.
-     * @param listener hears each lateness, in nanoseconds, never below 0.
-     */
+    /** {@code listener} receives each call's lateness by {@code clock}, at least 0 nanoseconds. */
     PunctualTarget(final LoadTarget target, final LongSupplier clock, final LongConsumer listener) {
         this.target = target;
         this.clock = clock;
         this.listener = listener;
     }
 
-    /** Actual minus intended send of everything sent. */
+    /** Returns the distribution of actual minus intended send times. */
     LatencySummary lateness() {
         return lateness;
     }

@@ -5,20 +5,15 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * What happened in each minute of the trace, for plots. A minute is closed when the replay has left
- * it; what ends later counts in the minute in which it ends. Single threaded.
+ * Statistics for each minute of the trace, for plots. A call's outcome counts in the minute in
+ * which the call finishes. Not thread safe.
  */
 final class ReplayMinutes {
     private static final long HIGHEST_NS = 3_600_000_000_000L;
 
     /**
-     * @param sent invocations sent.
-     * @param completed invocations that completed.
-     * @param rejected invocations that ended in any other way.
-     * @param cold placements that a sandbox was started for.
-     * @param placementP50Ns intended start to placement.
-     * @param placementP99Ns the same.
-     * @param mostLateNs by which the generator was late at most.
+     * One minute's statistics. {@code rejected} counts every outcome but completion, and {@code
+     * mostLateNs} is the generator's longest delay in sending a call.
      */
     record Minute(
             int sent,
@@ -39,9 +34,7 @@ final class ReplayMinutes {
     private int cold;
     private long mostLateNs;
 
-    /**
-     * @param minuteNs length of a minute of the trace in the replay.
-     */
+    /** {@code minuteNs} is the real time that one minute of the trace takes in the replay. */
     ReplayMinutes(final long minuteNs) {
         this.minuteNs = minuteNs;
         endNs = minuteNs;
@@ -62,14 +55,14 @@ final class ReplayMinutes {
         rejected += isCompleted ? 0 : 1;
     }
 
-    /** The replay has come so far, in nanoseconds from its start. */
+    /** Advances to this time after the replay's start, and closes the minutes that have passed. */
     void at(final long sinceStartNs) {
         while (sinceStartNs >= endNs) {
             close();
         }
     }
 
-    /** Closes the minute under way. */
+    /** Closes the current minute and starts the next. */
     void close() {
         minutes.add(
                 new Minute(
@@ -89,7 +82,7 @@ final class ReplayMinutes {
         endNs += minuteNs;
     }
 
-    /** Closed ones, in order. */
+    /** Returns the closed minutes in order. */
     List<Minute> list() {
         return List.copyOf(minutes);
     }

@@ -3,14 +3,13 @@ package io.berth.proof.replay;
 import java.time.Duration;
 
 /**
- * How a plan is replayed.
+ * The options of a replay.
  *
- * @param clients of the load, on one thread, each with 4,096 request slots.
- * @param tenantConcurrency concurrency limit of each tenant of the trace.
- * @param patience how long a call may take beyond the longest run.
- * @param mostLate the generator has fallen behind when more than one in a thousand of the
- *     invocations is sent later than this.
- * @param minCompletedPercent share of the invocations that has to complete.
+ * @param clients the number of clients, all on one thread, each with 4,096 request slots.
+ * @param tenantConcurrency the concurrency limit of each of the trace's tenants.
+ * @param patience how long a call may take beyond the longest run time.
+ * @param mostLate the replay fails if over 0.1 % of the calls are sent later than this.
+ * @param minCompletedPercent the share of the invocations that must complete.
  */
 public record ReplayOptions(
         int clients,

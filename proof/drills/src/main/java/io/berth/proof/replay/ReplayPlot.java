@@ -8,7 +8,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.knowm.xchart.XYChart;
 
-/** A replay over the minutes of its trace: what was sent, what came of it, how late, how long. */
+/** Plots a replay's calls, cold starts, placement latency and send delay per trace minute. */
 final class ReplayPlot {
     private static final int WIDTH = 1_000;
     private static final int HEIGHT = 420;

@@ -13,11 +13,10 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What came of a replay. The keys of {@link #toMap()} are a contract.
+ * The result of a replay. The keys of {@link #toMap()} must stay stable.
  *
- * @param lateness actual minus intended send.
- * @param tookNs from the first intended start to the last end.
- * @param elections leadership terms that began meanwhile.
+ * @param lateness actual minus intended send times.
+ * @param tookNs the time from the first intended start to the last outcome.
  */
 public record ReplayReport(
         ReplayPlan plan,
@@ -45,7 +44,7 @@ public record ReplayReport(
         return plan.size() * NS_PER_S / plan.lengthNs();
     }
 
-    /** The most invocations that are meant to start in any second counted from the start. */
+    /** Returns the highest number of invocations due in any one second of the replay. */
     private int busiestSecond() {
         final int[] counts = new int[(int) (plan.lengthNs() / 1_000_000_000L) + 1];
         int most = 0;
@@ -55,12 +54,12 @@ public record ReplayReport(
         return most;
     }
 
-    /** Whether too much was sent too late for what was measured to be the trace's load. */
+    /** Returns whether calls were sent too late for the replay to represent the trace's load. */
     boolean fellBehind() {
         return lateness.percentileUs(LATENESS_PERCENT) * 1_000 > options.mostLate().toNanos();
     }
 
-    /** Whether the generator kept up, everything has an end, nothing is lost, enough completed. */
+    /** Returns whether the generator kept up, no call was lost, and enough calls completed. */
     public boolean holds() {
         return !fellBehind()
                 && unanswered() == 0
@@ -68,7 +67,7 @@ public record ReplayReport(
                 && completedPercent() >= options.minCompletedPercent();
     }
 
-    /** What does not hold, as one line. */
+    /** Returns a one-line explanation of a failed replay. */
     public String complaint() {
         return String.format(
                 Locale.ROOT,
@@ -88,7 +87,6 @@ public record ReplayReport(
                 ends().rejectedByReason());
     }
 
-    /** The JSON object. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("machine", Machine.describe());
@@ -118,7 +116,7 @@ public record ReplayReport(
         return map;
     }
 
-    /** Says beforehand what will be done. */
+    /** Prints the plan before the replay starts. */
     public static void describe(final ReplayPlan plan, final PrintStream out) {
         out.printf(
                 Locale.ROOT,
@@ -141,7 +139,6 @@ public record ReplayReport(
                 plan.settings().seed(), plan.settings().runCapMs() / 1_000, plan.cappedRuns());
     }
 
-    /** Prints the result for people. */
     public void print(final PrintStream out) {
         out.printf(
                 Locale.ROOT,
@@ -190,7 +187,7 @@ public record ReplayReport(
                         plan.settings().factor()));
     }
 
-    /** Writes the distributions: totals to {@code file}, the parts beside it. */
+    /** Writes total latencies to {@code file}, and the other distributions to sibling files. */
     public void writeHistograms(final Path file) {
         ends().writeHistograms(file);
         HistogramFile.write(HistogramFile.beside(file, "overhead"), tally.overhead());

@@ -7,7 +7,7 @@ import io.berth.proof.load.LoadTally;
 import io.berth.schemas.protocol.PlacementKind;
 import java.util.function.Consumer;
 
-/** Everything that is counted of a replay. Single threaded. */
+/** Collects the counts and latencies of a replay. Not thread safe. */
 final class ReplayTally implements Consumer<LoadCall> {
     private final LoadSchedule schedule;
     private final ReplayMinutes minutes;
@@ -31,14 +31,12 @@ final class ReplayTally implements Consumer<LoadCall> {
         minutes.ended(call.isOk());
     }
 
-    /** Ends, reasons, kinds of placement, latencies from the intended start. */
     LoadTally ends() {
         return ends;
     }
 
     /**
-     * Intended start to result less the time that the run was to take: what all of it cost, a wait
-     * for a sandbox included.
+     * Returns the total latencies minus the planned run times. Waits for sandboxes are included.
      */
     LatencySummary overhead() {
         return overhead;

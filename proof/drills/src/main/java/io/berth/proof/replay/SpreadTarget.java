@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
-/**
- * Several clients on one thread, each with request slots of its own: the calls go to them in turn.
- */
+/** Spreads calls round-robin over several clients on one thread, to get more request slots. */
 final class SpreadTarget implements LoadTarget {
     private final List<? extends LoadTarget> targets;
 
-    /** Of targets that know the same functions; closed with this. */
+    /** Takes ownership of the targets, which must all have the same functions registered. */
     SpreadTarget(final List<? extends LoadTarget> targets) {
         this.targets = List.copyOf(targets);
     }

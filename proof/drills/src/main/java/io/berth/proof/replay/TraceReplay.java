@@ -39,11 +39,7 @@ public final class TraceReplay implements AutoCloseable {
         this.progress = progress;
     }
 
-    /**
-     * Does all of it.
-     *
-     * @throws CheckFailed when it was closed, or the cluster does not answer.
-     */
+    /** Runs the replay. Throws {@link CheckFailed} if closed or if the cluster does not respond. */
     public synchronized ReplayReport run(
             final ClusterHandle cluster, final Duration connectTimeout) {
         final List<FunctionSettings> made = new ArrayList<>();

@@ -1,2 +1,2 @@
-/** A trace of a real cloud, replayed on a running cluster. */
+/** {@code berth replay}: replays a public cloud trace on a running cluster. */
 package io.berth.proof.replay;

@@ -18,9 +18,7 @@ final class IntervalLog implements AutoCloseable {
 
     private final HistogramLogWriter writer;
 
-    /**
-     * @param startMs wall clock at the start of what is measured.
-     */
+    /** {@code startMs} is the wall-clock time at which the measurement started. */
     IntervalLog(final Path file, final String about, final long startMs) {
         try {
             writer = new HistogramLogWriter(file.toFile());
@@ -35,9 +33,7 @@ final class IntervalLog implements AutoCloseable {
         writer.outputLegend();
     }
 
-    /**
-     * @param fromMs of the interval, from the start of what is measured.
-     */
+    /** Writes one interval. Its times are relative to the start of the measurement. */
     void add(final long fromMs, final long toMs, final Histogram total, final Histogram placement) {
         write(fromMs, toMs, total, "total");
         write(fromMs, toMs, placement, "placement");

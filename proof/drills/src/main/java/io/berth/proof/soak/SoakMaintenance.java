@@ -20,14 +20,14 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * What is done to a local cluster while a soak goes on: strikes and snapshots at their times. Does
- * nothing to a cluster that is somewhere else. One thread.
+ * Triggers the scheduled failovers and snapshots of a local cluster during a soak test. Does
+ * nothing for a remote cluster. Not thread safe.
  */
 final class SoakMaintenance implements AutoCloseable {
     private static final Duration TURN = Duration.ofMillis(100);
     private static final Duration PURGE_LIMIT = Duration.ofSeconds(30);
 
-    /** A round takes so long at the most, ordinarily. */
+    /** The usual maximum duration of a failover round. No round starts this close to the end. */
     private static final long ROOM_FOR_A_ROUND_NS = TimeUnit.SECONDS.toNanos(45);
 
     private static final long KEPT_GAPS_NS = TimeUnit.SECONDS.toNanos(5);
@@ -41,10 +41,7 @@ final class SoakMaintenance implements AutoCloseable {
     private int snapshots;
     private long purgedSegments;
 
-    /**
-     * @param gap hears the ends of the load's calls; null where nodes are not struck.
-     * @param isLocal whether the cluster is on this machine.
-     */
+    /** {@code gap} receives the load's finished calls, or is null if no failovers are planned. */
     SoakMaintenance(
             final SoakSettings settings,
             final Harness harness,
@@ -59,13 +56,11 @@ final class SoakMaintenance implements AutoCloseable {
     }
 
     /**
-     * What came of it.
+     * The failovers and snapshots of a soak test, and the cluster's final state.
      *
-     * @param rounds strikes.
-     * @param snapshots taken.
-     * @param purgedSegments files of the log that went.
-     * @param elections terms in which a node was seen to lead, after the first; -1: not known.
-     * @param soundness of the cell, after every strike and at the end.
+     * @param purgedSegments the number of deleted Raft log segment files.
+     * @param elections the number of elections observed, or -1 if unknown.
+     * @param soundness the checks of the cluster after every failover and at the end.
      */
     record End(
             List<FailoverRound> rounds,
@@ -73,7 +68,7 @@ final class SoakMaintenance implements AutoCloseable {
             long purgedSegments,
             long elections,
             Soundness soundness) {
-        /** Terms that no strike explains; below 0: not known. */
+        /** Returns the number of elections that no injected fault explains, or -1 if unknown. */
         long unexplainedElections() {
             return elections < 0
                     ? elections
@@ -81,7 +76,7 @@ final class SoakMaintenance implements AutoCloseable {
         }
     }
 
-    /** Does what is due until every call has its end. */
+    /** Runs failovers and snapshots as they become due, until the load has finished. */
     void untilOver(final SoakReporter reporter) {
         final FailoverRounds strike =
                 gap == null
@@ -118,7 +113,7 @@ final class SoakMaintenance implements AutoCloseable {
         return !every.isZero() && nowNs - startNs >= number * every.toNanos();
     }
 
-    /** A leader that changes meanwhile takes no snapshot: the next one is as good. */
+    /** Takes a snapshot and purges the log. A failure, as after a leader change, is only logged. */
     private void snapshot() {
         try {
             harness.takeSnapshot();
@@ -131,7 +126,7 @@ final class SoakMaintenance implements AutoCloseable {
         }
     }
 
-    /** The last look, with all calls ended. @param history what was recorded; null: nothing. */
+    /** Checks the cluster after the load. {@code history} is null if none was recorded. */
     End end(final HistoryReport history) {
         if (elections == null) {
             return new End(List.of(), 0, 0, -1, new Soundness(0, null, history));
@@ -141,7 +136,7 @@ final class SoakMaintenance implements AutoCloseable {
         if (cluster.nodes().stream().allMatch(LocalProcess::isRunning)) {
             equal &= harness.haveOneState();
         } else if (rounds.isEmpty()) {
-            // Somebody has taken a node down: it has no state to compare.
+            // A node was stopped from outside the test, so the digests cannot be compared.
             equal = null;
         }
         return new End(

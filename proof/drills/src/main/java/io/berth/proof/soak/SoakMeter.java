@@ -6,7 +6,7 @@ import io.berth.proof.load.LoadTally;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Takes in how each call of a soak ended, on the thread of the load. */
+/** Records the outcome of each call of a soak test, on the load's thread. */
 final class SoakMeter implements Consumer<LoadCall> {
     private final int warmUpCalls;
     private final LongSupplier term;
@@ -15,9 +15,7 @@ final class SoakMeter implements Consumer<LoadCall> {
     private volatile long firstTerm = -1;
     private volatile long lastTerm = -1;
 
-    /**
-     * @param term the newest leadership term that the client knows.
-     */
+    /** {@code term} supplies the newest leadership term that the client knows. */
     SoakMeter(final int warmUpCalls, final LongSupplier term) {
         this.warmUpCalls = warmUpCalls;
         this.term = term;
@@ -33,7 +31,7 @@ final class SoakMeter implements Consumer<LoadCall> {
         }
     }
 
-    /** Leadership terms since the first call ended. */
+    /** Returns the number of leadership terms that began after the first call finished. */
     long elections() {
         return Math.max(0, lastTerm - firstTerm);
     }
@@ -42,7 +40,7 @@ final class SoakMeter implements Consumer<LoadCall> {
         return intervals;
     }
 
-    /** Of what is measured; complete once the load has ended. */
+    /** Returns the tally of the calls after the warm-up. It is complete once the load has ended. */
     LoadTally measured() {
         return measured;
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.knowm.xchart.XYChart;
 
-/** Latencies, rate, and what the processes held, over the time of a soak; strikes are marked. */
+/** Plots a soak test's latency, call rate and resource use over time, and marks the failovers. */
 public final class SoakPlot {
     private static final int WIDTH = 1_000;
     private static final int HEIGHT = 480;
@@ -20,7 +20,6 @@ public final class SoakPlot {
 
     private SoakPlot() {}
 
-    /** Draws the picture. */
     public static void write(final Path file, final SoakResult result) {
         PlotFile.write(file, 2, () -> charts(result));
     }
@@ -60,7 +59,7 @@ public final class SoakPlot {
         return chart;
     }
 
-    /** A logarithmic axis takes no zero. */
+    /** Converts to milliseconds, with a lower limit because a logarithmic axis cannot show zero. */
     private static double ms(final long us) {
         return Math.max(LEAST_MS, us / US_PER_MS);
     }

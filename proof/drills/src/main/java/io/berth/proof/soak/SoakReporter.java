@@ -13,10 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/**
- * Looks at a soak from beside it, on a thread of its own: takes its intervals, sums up minutes,
- * looks at the processes.
- */
+/** Samples a soak test's intervals and processes on its own thread, and prints a line a minute. */
 final class SoakReporter implements Runnable, AutoCloseable {
     private static final long TURN_MS = 50;
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
@@ -53,7 +50,7 @@ final class SoakReporter implements Runnable, AutoCloseable {
         this.meter = meter;
         this.watch = watch;
         this.progress = progress;
-        // The shape of the histograms that the meter hands out.
+        // Take an empty interval to obtain histograms with the meter's range and precision.
         meter.intervals().take(0, 0, 0, 0);
         minuteTotal = meter.intervals().total().copy();
         minutePlacement = meter.intervals().placement().copy();
@@ -94,7 +91,7 @@ final class SoakReporter implements Runnable, AutoCloseable {
         if (!measures) {
             begin();
         }
-        // The last calls end after the last of them was made: that belongs to the last interval.
+        // Calls that finish after the scheduled end count toward the last interval.
         final boolean lasts = nowNs - startNs < settings.length().toNanos();
         if (lasts && nowNs - takenNs >= settings.interval().toNanos()) {
             take(nowNs);
@@ -138,7 +135,7 @@ final class SoakReporter implements Runnable, AutoCloseable {
         takenNs = nowNs;
     }
 
-    /** Measured calls made so far. */
+    /** Returns the number of calls sent after the warm-up. */
     private int sent() {
         return Math.max(0, load.sent() - settings.warmUpCalls());
     }
@@ -205,7 +202,7 @@ final class SoakReporter implements Runnable, AutoCloseable {
         }
     }
 
-    /** When what is measured began, on {@link System#nanoTime()}. */
+    /** Returns the {@link System#nanoTime()} at which the warm-up ended. */
     long startNs() {
         return startNs;
     }
@@ -224,7 +221,7 @@ final class SoakReporter implements Runnable, AutoCloseable {
         }
     }
 
-    /** Takes what is left and ends. */
+    /** Records the last partial interval and stops the thread. */
     @Override
     public void close() {
         thread.close();

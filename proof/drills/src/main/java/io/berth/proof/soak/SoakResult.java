@@ -16,13 +16,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What came of a soak, warm-up left out.
+ * The result of a soak test, excluding the warm-up.
  *
- * @param invocations that were to be made.
- * @param elections leadership terms from the first answer of the warm-up to the end.
- * @param damagedResults completed calls whose result was not their payload.
- * @param startNs when what is measured began, on {@link System#nanoTime()}.
- * @param end what was done to the cluster, and how it was at the end.
+ * @param invocations the number of scheduled calls.
+ * @param elections the number of elections, including those during the warm-up.
+ * @param damagedResults completed calls whose result differed from their payload.
+ * @param startNs the {@link System#nanoTime()} at which the warm-up ended.
+ * @param end the failovers and snapshots, and the cluster's final state.
  */
 public record SoakResult(
         SoakSettings settings,
@@ -39,7 +39,7 @@ public record SoakResult(
     private static final double HUNDRED = 100.0;
     private static final double MB = 1 << 20;
 
-    /** Seconds after the start of what is measured at which nodes were struck. */
+    /** Returns the times of the injected node faults, in seconds after the warm-up. */
     List<Double> strikesS() {
         return end.rounds().stream().map(round -> (round.strikeNs() - startNs) / 1e9).toList();
     }
@@ -59,12 +59,12 @@ public record SoakResult(
                 : HUNDRED * tally.placed(PlacementKind.COLD) / tally.placed();
     }
 
-    /** Whether every promise held, and this share of the calls completed. */
+    /** Returns whether all checks passed and at least this share of the calls completed. */
     public boolean holds(final double minCompletedPercent) {
         return failedChecks(minCompletedPercent).isEmpty();
     }
 
-    /** What does not hold, as one line. */
+    /** Returns the failed checks as one line. */
     public String complaint(final double minCompletedPercent) {
         return "the soak failed: " + failedChecks(minCompletedPercent).toText();
     }
@@ -103,7 +103,6 @@ public record SoakResult(
                 tally.rejectedByReason());
     }
 
-    /** The JSON object. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("machine", Machine.describe());
@@ -143,7 +142,6 @@ public record SoakResult(
         return map;
     }
 
-    /** Prints the result for people. */
     public void print(final PrintStream out) {
         out.printf(
                 "%d invocations: %d completed, %d rejected %s, %d function errors, %d unanswered, %d lost; %d elections%n",
@@ -201,7 +199,6 @@ public record SoakResult(
         }
     }
 
-    /** As {@link LoadTally#writeHistograms}. */
     public void writeHistograms(final Path file) {
         tally.writeHistograms(file);
     }

@@ -4,13 +4,7 @@ import io.berth.proof.load.FunctionMix;
 import io.berth.proof.load.LoadSchedule;
 import io.berth.proof.load.RateShape;
 
-/**
- * The calls of a soak: when each starts, which function it calls, how long that runs.
- *
- * @param shape of the rate.
- * @param mix of the functions.
- * @param runNs run time of each call.
- */
+/** The schedule of a soak test: the rate over time, the choice of functions and the run time. */
 public record SoakSchedule(RateShape shape, FunctionMix mix, long runNs) implements LoadSchedule {
     @Override
     public int size() {

@@ -7,22 +7,16 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * What a soak does.
+ * The settings of a soak test.
  *
- * @param schedule every call, those of the warm-up first.
- * @param ratePerSecond that is reached in the end.
- * @param warmUp time at the start that is not measured.
- * @param length of what is measured.
- * @param tenants that share the functions.
+ * @param schedule all calls, starting with the warm-up.
+ * @param ratePerSecond the call rate after any ramp.
+ * @param length the measured time, after the warm-up.
  * @param startUp how long a sandbox takes to start.
- * @param keepAlive how long an idle sandbox is kept.
- * @param deadline of each call.
- * @param payloadBytes of each call and of its result; 8: the run time alone, and a word.
- * @param seed of the popularity of functions and of the strikes.
- * @param history directory in which every call is recorded, and which is checked at the end; null:
- *     nothing is recorded.
- * @param intervalLog file for the latencies of every interval; null: none.
- * @param maintenance what is done to the cluster meanwhile.
+ * @param payloadBytes the payload size: 8 for only the run time, or more to have it echoed.
+ * @param seed the seed for the choice of functions and for the failovers.
+ * @param history the directory in which calls are recorded and checked, or null for no history.
+ * @param intervalLog the file for each interval's latencies, or null for no file.
  */
 public record SoakSettings(
         SoakSchedule schedule,
@@ -44,14 +38,13 @@ public record SoakSettings(
     private static final int LOOKS = 400;
 
     /**
-     * What is done to a local cluster during a soak, and asked of it.
+     * The failovers, snapshots and resource checks of a local cluster during a soak test.
      *
-     * @param strikeEvery time from one strike to the next; zero: none.
-     * @param strike what a strike is; null without strikes.
-     * @param snapshotEvery time from one snapshot to the next; zero: none. The log is purged after
-     *     each.
-     * @param noCollections whether a garbage collection in a node is a fault.
-     * @param settle what a process is given to warm up before its growth counts.
+     * @param strikeEvery the time between failovers, or zero for none.
+     * @param strike the settings of each failover, or null without failovers.
+     * @param snapshotEvery the time between snapshots, each followed by a purge, or zero for none.
+     * @param noCollections whether a garbage collection in a node fails the test.
+     * @param settle how long a process may warm up before its resource growth counts.
      */
     public record Maintenance(
             Duration strikeEvery,
@@ -59,11 +52,11 @@ public record SoakSettings(
             Duration snapshotEvery,
             boolean noCollections,
             Duration settle) {
-        /** Nothing is done, and all that is asked is that nothing keeps growing. */
+        /** No failovers and no snapshots; only resource growth is checked. */
         public static final Maintenance NONE =
                 new Maintenance(Duration.ZERO, null, Duration.ZERO, false, Duration.ofSeconds(30));
 
-        /** Whether nodes are struck. */
+        /** Returns whether failovers are injected. */
         public boolean strikes() {
             return !strikeEvery.isZero();
         }
@@ -74,27 +67,24 @@ public record SoakSettings(
         }
     }
 
-    /** With what is set of the draft. */
     public static SoakSettings of(final Consumer<Draft> values) {
         return Drafts.filled(SoakSettings.class, new Draft(), values);
     }
 
-    /** Invocations of the warm-up. */
     int warmUpCalls() {
         return schedule.shape().callsBefore(warmUp);
     }
 
-    /** Invocations that are measured. */
     int measuredCalls() {
         return schedule.size() - warmUpCalls();
     }
 
-    /** Length of an interval of the series and of the log of intervals. */
+    /** Returns the length of the intervals in the plots and in the interval log. */
     Duration interval() {
         return Duration.ofSeconds(length.compareTo(LONG) <= 0 ? 1 : 10);
     }
 
-    /** Time from one look at the processes to the next. */
+    /** Returns the time between samples of the processes' resource use. */
     Duration lookInterval() {
         final Duration even = length.dividedBy(LOOKS);
         return even.compareTo(MAX_BETWEEN_LOOKS) > 0
@@ -102,7 +92,7 @@ public record SoakSettings(
                 : even.compareTo(LEAST_BETWEEN_LOOKS) < 0 ? LEAST_BETWEEN_LOOKS : even;
     }
 
-    /** Settings while they are made. */
+    /** A mutable builder for the settings. */
     public static final class Draft {
         public SoakSchedule schedule;
         public int ratePerSecond;

@@ -27,10 +27,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
-/**
- * Sends a load of synthetic calls through the real client, and measures; of a local cluster it
- * watches the processes, too.
- */
+/** Runs a soak test with synthetic calls, and watches the processes if the cluster is local. */
 public final class SoakTool extends Harness {
     private static final String TENANT = "berth-soak";
     private static final int TENANT_CONCURRENCY = 100_000;
@@ -39,7 +36,7 @@ public final class SoakTool extends Harness {
     private static final long TIMEOUT_ROOM_NS = 10_000_000_000L;
     private static final long SHORTEST_KEEP_ALIVE_NS = 1_000_000;
 
-    /** What idles between two calls of a function that is to be cold; well below their distance. */
+    /** The keep-alive of the functions for cold calls, well below the time between their calls. */
     private static final Duration COLD_KEEP_ALIVE = Duration.ofSeconds(1);
 
     private static final int COLD_DISTANCE_S = 5;
@@ -50,10 +47,7 @@ public final class SoakTool extends Harness {
     private final LocalCluster running;
     private final ProgressLine progress;
 
-    /**
-     * @param running cluster whose processes are watched; null: it is somewhere else, or to be
-     *     started.
-     */
+    /** {@code running} is the local cluster to watch, or null if it is remote or not started. */
     public SoakTool(
             final SoakSettings settings, final LocalCluster running, final ProgressLine progress) {
         super(progress::event, running);
@@ -62,17 +56,14 @@ public final class SoakTool extends Harness {
         this.progress = progress;
     }
 
-    /**
-     * How many functions it takes for a share of the calls to be cold: each is called again only
-     * when its sandbox is long gone.
-     */
+    /** Returns how many functions are needed so that each cold call finds its sandbox expired. */
     public static int coldFunctions(final double peakRate, final double coldRatio) {
         return coldRatio <= 0
                 ? 0
                 : Math.max(1, (int) Math.ceil(peakRate * coldRatio * COLD_DISTANCE_S));
     }
 
-    /** On a cluster of its own, which goes after it. */
+    /** Runs the soak test on a new local cluster, which stops when this tool is closed. */
     public SoakResult runOnOwn(final LocalClusterContext context, final Duration connectTimeout) {
         if (settings.history() != null) {
             context.workerProperty(
@@ -86,7 +77,7 @@ public final class SoakTool extends Harness {
         }
     }
 
-    /** On a cell that others use, too: leaves none of its functions there. */
+    /** Runs the soak test on an existing cluster, and deletes its functions afterwards. */
     public SoakResult run(final ClusterHandle handle, final Duration connectTimeout) {
         final List<FunctionSettings> created = new ArrayList<>();
         final CountDownLatch done = new CountDownLatch(1);
@@ -110,10 +101,7 @@ public final class SoakTool extends Harness {
         }
     }
 
-    /**
-     * @param created takes the functions that were made.
-     * @param cluster whose processes are watched, null: it is somewhere else.
-     */
+    /** Adds the new functions to {@code created}. {@code cluster} is null for a remote cluster. */
     private SoakResult run(
             final ClusterHandle handle,
             final Duration connectTimeout,
@@ -137,7 +125,7 @@ public final class SoakTool extends Harness {
             created.forEach(function -> target.function(function.tenant(), function.name()));
             final SoakMeter meter =
                     new SoakMeter(settings.warmUpCalls(), target.client()::leadershipTerm);
-            // What gaps are found by costs memory.
+            // Tracking gaps uses memory per call, so it is done only with failovers.
             final PlacementGap gap = settings.maintenance().strikes() ? new PlacementGap() : null;
             final BackgroundLoad load =
                     own(
@@ -177,9 +165,9 @@ public final class SoakTool extends Harness {
     }
 
     /**
-     * Waits until nothing is held any more, and checks everything that was recorded.
+     * Waits until no call is in flight and checks the history. Returns null without a history.
      *
-     * @param isAll whether no other client uses the cell, and all workers record.
+     * @param isAll whether the history is complete: no other clients, and all workers record.
      */
     private static HistoryReport check(
             final ClusterHistory history, final AdminSession cell, final boolean isAll) {

@@ -1,2 +1,2 @@
-/** Long loads: what comes of the calls, minute by minute, and what the processes do meanwhile. */
+/** {@code berth soak}: long loads, with per-minute latencies and checks for resource leaks. */
 package io.berth.proof.soak;

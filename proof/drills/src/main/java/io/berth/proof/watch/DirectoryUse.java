@@ -7,17 +7,12 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * What a directory holds.
- *
- * @param files number of files.
- * @param bytes sum of their lengths.
- */
+/** The number of files in a directory tree, and their total size. */
 record DirectoryUse(long files, long bytes) {
     private static final DirectoryUse UNKNOWN =
             new DirectoryUse(ProcFiles.UNKNOWN, ProcFiles.UNKNOWN);
 
-    /** Adds up the files that are wanted; one that goes meanwhile does not count. */
+    /** Sums the matching files. A file that is deleted meanwhile adds no bytes. */
     static DirectoryUse of(final Path directory, final Predicate<Path> wanted) {
         if (directory == null || !Files.isDirectory(directory)) {
             return UNKNOWN;
@@ -32,7 +27,7 @@ record DirectoryUse(long files, long bytes) {
                 }
             }
         } catch (final IOException | UncheckedIOException ex) {
-            // A directory that goes while it is walked, as at the restart of a process.
+            // The directory was deleted during the walk, as when a process restarts.
             return UNKNOWN;
         }
         return new DirectoryUse(files, bytes);

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Follows what a JVM writes about its garbage collections ({@code -Xlog:gc} into a file, which it
- * begins anew at each start). Counts from the first look on. One thread.
+ * Follows a JVM's {@code -Xlog:gc} file, which each JVM start overwrites. Counts the collections
+ * after the first {@link #look}. Not thread safe.
  */
 public final class GcLog {
     private static final Pattern HEAP =
@@ -37,7 +37,7 @@ public final class GcLog {
         this.file = file;
     }
 
-    /** The process has been started again: its log begins anew, and all of it counts. */
+    /** Starts over after a process restart. All collections in the new log count. */
     public void restarted() {
         offset = 0;
         unfinished = "";
@@ -45,17 +45,17 @@ public final class GcLog {
         counting = true;
     }
 
-    /** Takes in what was written since the last look; the first look only finds the place. */
+    /** Reads the new lines of the log. The first call does not count the collections it finds. */
     public void look() {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             if (channel.size() < offset) {
                 restarted();
             }
             while (readSome(channel)) {
-                // until there is nothing more
+                // Read to the end of the file.
             }
         } catch (final IOException ex) {
-            // Not there (yet): nothing is known.
+            // The log file may not exist yet.
         }
         counting = true;
     }
@@ -100,37 +100,36 @@ public final class GcLog {
         }
     }
 
-    /** Pauses for a collection since the first look. */
+    /** Returns the number of GC pauses since the first {@link #look}. */
     public int collections() {
         return collections;
     }
 
-    /** Sum of those pauses. */
+    /** Returns the total duration of the counted GC pauses. */
     public long pauseNs() {
         return pauseNs;
     }
 
-    /** The longest of them. */
     public long longestPauseNs() {
         return longestPauseNs;
     }
 
-    /** Bytes left in the heap after the last collection; -1: there was none. */
+    /** Returns the heap bytes in use after the last collection, or -1 before any collection. */
     public long heapAfter() {
         return heapAfter;
     }
 
-    /** Where the heap begins in the memory of the process; 0: not known. */
+    /** Returns the heap's start address in the process, or 0 if unknown. */
     long heapFrom() {
         return heapFrom;
     }
 
-    /** Where it ends. */
+    /** Returns the heap's end address in the process, or 0 if unknown. */
     long heapTo() {
         return heapTo;
     }
 
-    /** Whether anything is known of the process's collections. */
+    /** Returns whether the GC log has been found and has reported the heap's address. */
     public boolean isKnown() {
         return heapTo != 0;
     }

@@ -5,14 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Something of a process that keeps growing.
+ * A resource of a process whose use keeps growing.
  *
- * @param process which one.
- * @param resource what it holds more and more of.
- * @param perHour how much more in an hour.
- * @param from what it held when it had settled.
- * @param to what it held at the end.
- * @param p probability of such a rise by chance.
+ * @param perHour the growth per hour.
+ * @param from the use after the process had warmed up.
+ * @param to the use at the end.
+ * @param p the probability of such a rise by chance.
  */
 public record Growth(
         String process,
@@ -34,7 +32,6 @@ public record Growth(
                         String.format(Locale.ROOT, ", by chance %.1g)", p));
     }
 
-    /** The JSON object. */
     Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("process", process);

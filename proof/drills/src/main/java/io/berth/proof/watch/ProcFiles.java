@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What /proc says of a process; -1 where it says nothing. Needs nothing of the process. */
+/** Reads a process's resource use from /proc. Values that are unavailable are -1. */
 public final class ProcFiles {
-    /** What is not known. */
     static final long UNKNOWN = -1;
 
     private static final int KB = 1_024;
@@ -21,11 +20,11 @@ public final class ProcFiles {
     }
 
     /**
-     * Memory in bytes, and threads.
+     * A process's thread count and memory in bytes.
      *
-     * @param rss all that is in memory.
-     * @param anonymous private memory among it, the Java heap included.
-     * @param shared shared memory among it.
+     * @param rss the resident set size.
+     * @param anonymous the private part of the resident set, including the Java heap.
+     * @param shared the shared-memory part of the resident set.
      */
     public record Status(long rss, long anonymous, long shared, long threads) {
         private static final Status NONE = new Status(UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
@@ -58,7 +57,7 @@ public final class ProcFiles {
         return UNKNOWN;
     }
 
-    /** Open files, sockets and the like. */
+    /** Returns the number of open file descriptors. */
     long fileHandles() {
         try (Stream<Path> handles = Files.list(directory.resolve("fd"))) {
             return handles.count();
@@ -87,7 +86,7 @@ public final class ProcFiles {
         }
     }
 
-    /** Lines of ranges begin with a number in lower-case hexadecimal, all others with a capital. */
+    /** Returns whether an smaps line starts a mapping, that is, with a lower-case hex digit. */
     private static boolean isRange(final String line) {
         final char first = line.isEmpty() ? 'X' : line.charAt(0);
         return first >= '0' && first <= '9' || first >= 'a' && first <= 'f';

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Looks at one process now and then, over its restarts. One thread. */
+/** Samples one process's resource use, across its restarts. Not thread safe. */
 final class ProcessWatch {
     private static final Path LOG_DIRECTORY = Path.of("archive");
     private static final String HISTORY_SUFFIX = ".history";
@@ -39,17 +39,17 @@ final class ProcessWatch {
         return process.name();
     }
 
-    /** Starts of the process that were seen, in order. */
+    /** Returns a series of samples for each observed start of the process, in order. */
     List<ResourceSeries> starts() {
         return starts;
     }
 
-    /** What it wrote about collections; null: nothing. */
+    /** Returns the process's GC log, or null if it has none. */
     GcLog gcLog() {
         return gcLog != null && gcLog.isKnown() ? gcLog : null;
     }
 
-    /** Looks; a process that does not run is passed over. */
+    /** Takes a sample, unless the process is not running. */
     void look(final long nowNs) {
         final OptionalLong pid = process.pid().get();
         if (pid.isPresent()) {
@@ -69,7 +69,7 @@ final class ProcessWatch {
         if (looked && gcLog != null) {
             gcLog.restarted();
         }
-        // The counters of a new start begin at 0; all of them count, unless it was there before.
+        // A restarted process counts from 0. On the first sample, counters only set the baseline.
         faultsNow.clear();
         errorsNow = looked ? 0 : ProcFiles.UNKNOWN;
         return begun;
@@ -101,7 +101,7 @@ final class ProcessWatch {
         held[resource.ordinal()] = value;
     }
 
-    /** Where the heap is not known, it cannot be told from the rest, and nothing is said. */
+    /** Returns the private memory outside the heap, or -1 if the heap's addresses are unknown. */
     private long offHeap(final ProcFiles proc, final ProcFiles.Status status) {
         if (gcLog == null || !gcLog.isKnown() || status.anonymous() < 0) {
             return ProcFiles.UNKNOWN;
@@ -145,12 +145,12 @@ final class ProcessWatch {
         }
     }
 
-    /** Errors that its transport, archive and consensus module counted since the first look. */
+    /** Returns the errors that the process's Aeron components counted since the first sample. */
     long errors() {
         return errors;
     }
 
-    /** Counters that must stay as they are, and by how much they have risen. */
+    /** Returns the increase of each fault counter that has risen. */
     Map<String, Long> faults() {
         return new LinkedHashMap<>(faults);
     }

@@ -4,9 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What one start of a process held over time, from one look to the next. A start that was seen from
- * its beginning warms up first, and one that was there before may still do so: what it holds in its
- * first part says nothing.
+ * The resource samples of one process, from one start until it exits. The early samples include
+ * warm-up and say nothing about leaks.
  */
 final class ResourceSeries {
     private static final int FIRST_SIZE = 256;
@@ -27,7 +26,7 @@ final class ResourceSeries {
     }
 
     /**
-     * @param held by ordinal of {@link WatchedResource}; below 0: not known.
+     * Adds a sample. {@code held} is indexed by {@link WatchedResource}; negative means unknown.
      */
     void add(final long nowNs, final long rssBytes, final long[] held) {
         if (size == atNs.length) {
@@ -65,7 +64,7 @@ final class ResourceSeries {
         return values[resource.ordinal()][i];
     }
 
-    /** The value seen last; below 0: not known. */
+    /** Returns the resource's last known value, or -1 if there is none. */
     long last(final WatchedResource resource) {
         for (int i = size - 1; i >= 0; i--) {
             if (value(resource, i) >= 0) {
@@ -75,7 +74,7 @@ final class ResourceSeries {
         return ProcFiles.UNKNOWN;
     }
 
-    /** The known values from a moment on. */
+    /** Returns the resource's known values from {@code fromNs} on. */
     Known knownFrom(final WatchedResource resource, final long fromNs) {
         final long[] times = new long[size];
         final double[] known = new double[size];
@@ -91,7 +90,7 @@ final class ResourceSeries {
 
     /** Values with their times. */
     record Known(long[] atNs, double[] values) {
-        /** Several, one after another. */
+        /** Concatenates several series. */
         static Known of(final List<Known> parts) {
             return new Known(
                     parts.stream().flatMapToLong(part -> Arrays.stream(part.atNs)).toArray(),

@@ -15,14 +15,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Watches processes while they work, and says at the end which of them holds more and more of
- * something. Each start of a process is judged by itself, without its first part. Thread safe.
+ * Samples processes and reports which resources keep growing. Each start of a process is tested
+ * separately, excluding its warm-up. Thread safe.
  */
 public final class ResourceWatch {
     private static final double CHANCE = 0.01;
     private static final int SETTLE_PART = 4;
 
-    /** The first snapshots purge nothing, as two are kept. */
+    /** The number of early purges to ignore. They free nothing, since two snapshots are kept. */
     private static final int PURGES_TO_SETTLE = 3;
 
     private static final int LEAST_PURGES = 4;
@@ -37,11 +37,8 @@ public final class ResourceWatch {
     private long startNs = Long.MIN_VALUE;
 
     /**
-     * @param watched the processes.
-     * @param settle time at the least that a process takes to warm up; it is given a quarter of its
-     *     time where that is longer.
-     * @param purgeEvery how often the log is purged, so that it must not grow without end; null: it
-     *     is not.
+     * @param settle the minimum warm-up; a quarter of a process's time is used if that is longer.
+     * @param purgeEvery the time between log purges, or null if the log may grow without limit.
      */
     public ResourceWatch(
             final List<WatchedProcess> watched, final Duration settle, final Duration purgeEvery) {
@@ -55,7 +52,7 @@ public final class ResourceWatch {
         }
     }
 
-    /** Looks at every process; the time on {@link System#nanoTime()} or any clock like it. */
+    /** Samples every process. {@code nowNs} comes from a monotonic clock. */
     public synchronized void look(final long nowNs) {
         if (startNs == Long.MIN_VALUE) {
             startNs = nowNs;
@@ -63,7 +60,7 @@ public final class ResourceWatch {
         processes.forEach(process -> process.look(nowNs));
     }
 
-    /** Memory of all processes that the last look found, in bytes. */
+    /** Returns the total resident bytes of all processes in their latest samples. */
     public synchronized long rss() {
         long sum = 0;
         for (final ProcessWatch process : processes) {
@@ -82,11 +79,11 @@ public final class ResourceWatch {
         return series != null && series.size() > 0;
     }
 
-    // ---- judging
+    // ---- leak detection
 
-    /** What keeps growing. */
+    /** Returns the resources that keep growing. */
     public synchronized List<Growth> growing() {
-        // Many series are tested: the chance that any of them is taken for rising is to stay small.
+        // Bonferroni correction: keep the chance of any false alarm small across all series.
         final double chance = CHANCE / Math.max(1, limits.size() * starts());
         final List<Growth> growing = new ArrayList<>();
         for (final ProcessWatch process : processes) {
@@ -100,7 +97,7 @@ public final class ResourceWatch {
         return growing;
     }
 
-    /** Looks that are judged together: of each start, but the log is the same over all of them. */
+    /** Returns the series to test: one per process start, but a single series for the Raft log. */
     private Stream<ResourceSeries.Known> judged(
             final ProcessWatch process, final WatchedResource resource) {
         final List<ResourceSeries> starts =
@@ -130,7 +127,7 @@ public final class ResourceWatch {
         return series.atNs(0) + Math.max(settle.toNanos(), series.lengthNs() / SETTLE_PART);
     }
 
-    /** Null: it does not grow, or too little is known. */
+    /** Returns the growth, or null if the resource does not grow or has too few samples. */
     private Growth judge(
             final String process,
             final ResourceSeries.Known known,
@@ -138,7 +135,7 @@ public final class ResourceWatch {
             final double chance) {
         final TrendTest.Trend trend = TrendTest.of(known.atNs(), known.values());
         final long limit = limits.get(resource);
-        // What has come to a halt in the later half keeps growing no more.
+        // Growth that has levelled off in the second half does not count.
         if (trend == null
                 || trend.p() > chance
                 || trend.grown() < resource.leastGrowth()
@@ -155,7 +152,7 @@ public final class ResourceWatch {
                 trend.p());
     }
 
-    /** Processes of which no start was seen for long enough to be judged. */
+    /** Returns the processes that never ran long enough to be tested for growth. */
     public synchronized List<String> notJudged() {
         return processes.stream()
                 .filter(process -> process.starts().stream().noneMatch(this::isLongEnough))
@@ -169,7 +166,7 @@ public final class ResourceWatch {
                         >= TrendTest.BLOCKS;
     }
 
-    /** Counters that must stay as they are and did not, as lines. */
+    /** Returns a line for each fault counter that has risen. */
     public synchronized List<String> faults() {
         final List<String> lines = new ArrayList<>();
         for (final ProcessWatch process : processes) {
@@ -181,7 +178,7 @@ public final class ResourceWatch {
         return lines;
     }
 
-    /** Collections in processes whose name begins so; processes without a log of them count 0. */
+    /** Sums the garbage collections in the GC logs of the processes with this name prefix. */
     public synchronized int collections(final String prefix) {
         return processes.stream()
                 .filter(process -> process.name().startsWith(prefix) && process.gcLog() != null)
@@ -189,7 +186,7 @@ public final class ResourceWatch {
                 .sum();
     }
 
-    /** Whether the collections of every process whose name begins so are known. */
+    /** Returns whether every process with this name prefix has a GC log. */
     public synchronized boolean knowsCollections(final String prefix) {
         return processes.stream()
                 .filter(process -> process.name().startsWith(prefix))
@@ -198,12 +195,12 @@ public final class ResourceWatch {
 
     // ---- reports
 
-    /** Memory of each process over time, for a picture: seconds, then megabytes. */
+    /** Returns each process's resident memory for plots, as {seconds, megabytes} points. */
     public synchronized Map<String, List<double[]>> memoryMb() {
         return points(ResourceSeries::rss, 1 / MB);
     }
 
-    /** Another resource of each process over time. */
+    /** Returns each process's use of a resource for plots, with bytes converted to megabytes. */
     public synchronized Map<String, List<double[]>> held(final WatchedResource resource) {
         return points((series, i) -> series.value(resource, i), resource.isBytes() ? 1 / MB : 1);
     }
@@ -232,7 +229,7 @@ public final class ResourceWatch {
         return points;
     }
 
-    /** Growth of the log of one process in an hour, by what it held first and last; in bytes. */
+    /** Returns a process's Raft log growth in bytes per hour, from its first and last samples. */
     public synchronized double logPerHour(final String name) {
         for (final ProcessWatch process : processes) {
             if (process.name().equals(name) && !process.starts().isEmpty()) {
@@ -249,7 +246,7 @@ public final class ResourceWatch {
         return 0;
     }
 
-    /** Prints what each process holds, then what keeps growing. */
+    /** Prints each process's resource use, and then the resources that keep growing. */
     public synchronized void print(final PrintStream out) {
         TextTable.of(processes.stream().filter(process -> isSeen(last(process))).toList())
                 .column("PROCESS", ProcessWatch::name)
@@ -296,7 +293,6 @@ public final class ResourceWatch {
         return value < 0 ? "-" : Long.toString(value);
     }
 
-    /** The JSON object. */
     public synchronized Map<String, Object> toMap() {
         final Map<String, Object> all = new TreeMap<>();
         for (final ProcessWatch process : processes) {

@@ -3,15 +3,13 @@ package io.berth.proof.watch;
 import java.util.Arrays;
 
 /**
- * Whether a series keeps rising, told from noise without an assumption about how the noise is
- * distributed: the test of Mann and Kendall for a trend (H. B. Mann, "Nonparametric tests against
- * trend", Econometrica 13, 1945; M. G. Kendall, "Rank correlation methods", 1975; corrected for
- * ties), with the slope of Theil and Sen (P. K. Sen, "Estimates of the regression coefficient based
- * on Kendall's tau", JASA 63, 1968).
+ * Tests whether a series keeps rising, without assuming a distribution of the noise. Uses the
+ * Mann-Kendall test, corrected for ties (H. B. Mann, "Nonparametric tests against trend",
+ * Econometrica 13, 1945; M. G. Kendall, "Rank correlation methods", 1975), and the Theil-Sen slope
+ * (P. K. Sen, "Estimates of the regression coefficient based on Kendall's tau", JASA 63, 1968).
  *
- * <p>Both want points that do not depend on their neighbours, and what a process holds goes up and
- * down like a saw. So the series is cut into blocks of which only the lowest value counts: the
- * floor of a saw rises only when something is kept.
+ * <p>Both need independent points, but resource use follows a sawtooth. So only the minimum of each
+ * block of samples is used, which rises only when something leaks.
  */
 public final class TrendTest {
     /** Blocks that a series is cut into. */
@@ -22,25 +20,19 @@ public final class TrendTest {
     private TrendTest() {}
 
     /**
-     * What the test says.
+     * The result of the test.
      *
-     * @param p probability of such a rise in noise without a trend.
-     * @param perHour slope over all blocks, in an hour.
-     * @param latePerHour slope over the later half of the blocks, in an hour.
-     * @param grown by how much the slope says that it has risen.
+     * @param p the probability of such a rise in noise without a trend.
+     * @param perHour the slope over all blocks.
+     * @param latePerHour the slope over the second half of the blocks.
+     * @param grown the total rise that the slope implies.
      */
     public record Trend(double p, double perHour, double latePerHour, double grown) {
         /** No trend. */
         static final Trend NONE = new Trend(1, 0, 0, 0);
     }
 
-    /**
-     * Tests a series.
-     *
-     * @param atNs times, rising.
-     * @param values as many.
-     * @return {@code null} when there are fewer values than blocks.
-     */
+    /** Tests values at ascending times. Returns null if there are fewer values than blocks. */
     public static Trend of(final long[] atNs, final double[] values) {
         final int length = values.length;
         if (length < BLOCKS || atNs[length - 1] <= atNs[0]) {
@@ -62,7 +54,7 @@ public final class TrendTest {
                 perHour * (hours[BLOCKS - 1] - hours[0]));
     }
 
-    /** One-sided: a falling series has a probability near 1. */
+    /** Returns the one-sided Mann-Kendall p-value, which is 1 for a falling series. */
     static double risingByChance(final double[] values) {
         final int n = values.length;
         long s = 0;

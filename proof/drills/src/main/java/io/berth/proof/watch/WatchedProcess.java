@@ -9,13 +9,12 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * A process that is watched, and where its things are.
+ * A process to watch, and the locations of its files.
  *
- * @param name for people.
- * @param pid of the process that runs now, empty while none does.
- * @param home directory of its log, data and the like; null: none.
- * @param aeronDirectory of its media driver; null: none.
- * @param gcLog what it writes about collections; null: nothing.
+ * @param pid supplies the current PID, or empty while the process is not running.
+ * @param home the directory of its logs and data, or null.
+ * @param aeronDirectory its media driver's directory, or null.
+ * @param gcLog its GC log file, or null.
  */
 public record WatchedProcess(
         String name, Supplier<OptionalLong> pid, Path home, Path aeronDirectory, Path gcLog) {
@@ -35,7 +34,7 @@ public record WatchedProcess(
         return running.isPresent() ? OptionalLong.of(running.get().pid()) : OptionalLong.empty();
     }
 
-    /** This very process: what makes the load. */
+    /** Returns the current process, which generates the load. */
     public static WatchedProcess self(final String name) {
         final long pid = ProcessHandle.current().pid();
         return new WatchedProcess(name, () -> OptionalLong.of(pid), null, null, null);

@@ -1,9 +1,8 @@
 package io.berth.proof.watch;
 
 /**
- * What a process may hold more and more of. A limit says from which growth in an hour on that is a
- * fault; what has grown by less than the least growth in all is noise, whatever that makes in an
- * hour.
+ * A resource that a process may leak. Growth counts as a leak only if it reaches both the
+ * resource's hourly limit and its minimum total growth.
  */
 public enum WatchedResource {
     /** Private memory outside of the Java heap: code, metadata, threads, buffers. */
@@ -12,10 +11,10 @@ public enum WatchedResource {
     /** What was left in the Java heap after its last collection. */
     HEAP("heap after a collection", "heapAfterGcBytes", true, 32 << 20, 6 << 20),
 
-    /** Length of the files of the media driver: streams that were opened and not closed. */
+    /** The size of the media driver's files, which grows if streams are not closed. */
     SHARED_MEMORY("shared memory", "sharedMemoryBytes", true, 16 << 20, 4 << 20),
 
-    /** Number of those files. */
+    /** The number of the media driver's files. */
     SHARED_FILES("files in shared memory", "sharedFiles", false, 6, 3),
 
     /** Open files, sockets and the like. */
@@ -27,7 +26,7 @@ public enum WatchedResource {
     /** Counters of the media driver that are in use: each stream has some. */
     COUNTERS("counters", "counters", false, 12, 6),
 
-    /** Bytes in the directory of the process that are neither log nor history. */
+    /** Bytes in the process's directory, excluding the Raft log and the call history. */
     FILES("files beside the log", "fileBytes", true, 8 << 20, 1 << 20),
 
     /** Bytes of the replicated log and of snapshots; they grow with every call until purged. */
@@ -52,32 +51,30 @@ public enum WatchedResource {
         this.leastGrowth = leastGrowth;
     }
 
-    /** For people. */
     public String label() {
         return label;
     }
 
-    /** In reports; carries the unit. */
+    /** Returns the JSON key, which includes the unit. */
     public String key() {
         return key;
     }
 
-    /** Whether it is counted in bytes. */
     public boolean isBytes() {
         return bytes;
     }
 
-    /** Growth in an hour from which on it is a fault. */
+    /** Returns the hourly growth at or above which the resource counts as leaking. */
     public long limitPerHour() {
         return limitPerHour;
     }
 
-    /** Growth in all below which it is none. */
+    /** Returns the total growth below which any rise counts as noise. */
     public long leastGrowth() {
         return leastGrowth;
     }
 
-    /** An amount, for people. */
+    /** Formats an amount of this resource, in MB if it is measured in bytes. */
     public String text(final double amount) {
         return bytes
                 ? String.format(java.util.Locale.ROOT, "%.1f MB", amount / (1 << 20))

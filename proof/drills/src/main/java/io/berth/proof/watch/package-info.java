@@ -1,2 +1,2 @@
-/** What processes hold over time, and whether it keeps growing. */
+/** Samples the resource use of processes over time, and detects leaks. */
 package io.berth.proof.watch;
