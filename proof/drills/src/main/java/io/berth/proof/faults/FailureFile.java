@@ -11,21 +11,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The file of a history: one JSON object. */
+/** Reads and writes the history of a failed simulation as a JSON file. */
 public final class FailureFile {
     private static final long MAX_BYTES = 64L << 20;
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private FailureFile() {}
 
-    /** Writes it, whole or not at all. */
+    /** Writes the history atomically. */
     public static void write(final Path file, final SimulationHistory history) {
         JsonReport.write(file, history.toMap());
     }
 
-    /**
-     * @throws UserError with one line that says why it can't be read.
-     */
+    /** Reads a history. Throws {@link UserError} if the file is unreadable or malformed. */
     public static SimulationHistory read(final Path file) {
         try {
             if (Files.size(file) > MAX_BYTES) {

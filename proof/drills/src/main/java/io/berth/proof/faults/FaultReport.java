@@ -11,16 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What a sweep over many seeds came to, for people and as JSON. */
+/** The summary of a simulation over many seeds, as text and as JSON. */
 public final class FaultReport {
     private static final double NS_PER_SECOND = 1e9;
     private static final long SECONDS_PER_HOUR = 3_600;
 
-    /**
-     * A seed that did not hold.
-     *
-     * @param history file with the shortest history, or null.
-     */
+    /** A seed that failed. {@code history} is the file with its minimised history, or null. */
     public record Failed(long seed, long entry, String reason, String history) {}
 
     private final SweepTotals totals;
@@ -33,7 +29,7 @@ public final class FaultReport {
         this.wallNs = Math.max(1, wallNs);
     }
 
-    /** One line, while it runs. */
+    /** Returns the progress line for a running sweep. */
     public static String progress(final SweepTotals totals, final long wallNs) {
         return text(
                 "%,d seeds, %,d entries checked (%,.0f a second), %,d seeds failed",
@@ -43,7 +39,6 @@ public final class FaultReport {
                 totals.failed());
     }
 
-    /** The summary. */
     public void print(final PrintStream out) {
         line(out, "seeds", "%,d, of which %,d failed", totals.seeds(), totals.failed());
         line(
@@ -102,7 +97,7 @@ public final class FaultReport {
                 never.isEmpty() ? "no fault, no command" : String.join(", ", never));
     }
 
-    /** Faults and commands that no seed had. */
+    /** Returns the faults and operator commands that occurred in no seed. */
     private List<String> never() {
         return Stream.concat(
                         Stream.of(FaultKind.values())
@@ -126,7 +121,6 @@ public final class FaultReport {
         return totals.entries() * NS_PER_SECOND / wallNs;
     }
 
-    /** The same as numbers with units in their names. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("seeds", totals.seeds());

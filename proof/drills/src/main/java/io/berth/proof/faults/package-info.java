@@ -1,2 +1,2 @@
-/** Runs of the simulation with faults, and what they are told as. */
+/** Reports and history files of {@code berth simulate-faults}. */
 package io.berth.proof.faults;

@@ -8,16 +8,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The invocations of a trace in the order of their arrival, made minute by minute so that a day of
- * millions needs no memory. The trace gives a count for each minute: arrivals are spread over it as
- * those of a Poisson process are when their number is known, independently and uniformly. Run times
- * are drawn from the percentiles of the function, in the order of its arrivals. The same trace and
- * seed always give the same invocations, whatever is done with them.
+ * Generates a trace's invocations in arrival order, one minute at a time to bound memory. Each
+ * minute's count is spread uniformly at random, as in a Poisson process, and run times are drawn
+ * from the function's percentiles. The same trace and seed always give the same invocations.
  */
 final class Arrivals {
     static final long MINUTE_NS = 60_000_000_000L;
 
-    /** Most arrivals in one minute: what is sorted at once. */
+    /** The most arrivals in one minute, since they are sorted in memory together. */
     static final int MAX_PER_MINUTE = 20_000_000;
 
     private static final int FUNCTION_BITS = 20;
@@ -48,7 +46,7 @@ final class Arrivals {
         advance();
     }
 
-    /** Length of what arrives, in nanoseconds. */
+    /** Returns the length of the simulated part of the trace. */
     long lengthNs() {
         return minutes * MINUTE_NS;
     }
@@ -60,12 +58,12 @@ final class Arrivals {
                 : minute * MINUTE_NS + (packed[next] >>> FUNCTION_BITS);
     }
 
-    /** Index of the function that the next invocation calls; there is one. */
+    /** Returns the function index of the next invocation, which must exist. */
     int function() {
         return (int) packed[next] & FUNCTION_MASK;
     }
 
-    /** Takes the next invocation; there is one. @return how long it runs, in nanoseconds. */
+    /** Consumes the next invocation, which must exist, and returns its run time in nanoseconds. */
     long take() {
         final int function = function();
         next++;
@@ -75,7 +73,7 @@ final class Arrivals {
         return functions.get(function).runTimes().atNs(runTimes[function].nextDouble());
     }
 
-    /** Makes the arrivals of the next minute that has some. */
+    /** Generates the arrivals of the next minute that has any. */
     private void advance() {
         next = 0;
         size = 0;

@@ -15,7 +15,6 @@ public record CallerSettings(int clients, int callers, boolean mayWait) {
     private static final int MAX_CLIENTS = 64;
     private static final int MAX_CALLERS = 50_000;
 
-    /** Checks the ranges. */
     public CallerSettings {
         check(clients >= 0 && clients <= MAX_CLIENTS, "--clients is 0 to " + MAX_CLIENTS);
         check(callers >= 0 && callers <= MAX_CALLERS, "--callers is 0 to " + MAX_CALLERS);

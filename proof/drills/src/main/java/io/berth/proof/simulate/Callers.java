@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /** Makes the calls of a run: at the times of the trace, or in a closed loop. */
 final class Callers {
-    /** A caller makes at most one call in this time, so that rejections do not stop the clock. */
+    /** The least time between a caller's calls, so that rejections cannot stall the clock. */
     private static final long LEAST_PAUSE_NS = 1_000_000L;
 
     private static final int CALLERS_PART = -9;
@@ -41,7 +41,7 @@ final class Callers {
         }
     }
 
-    /** Each call goes to a client at random, as behind a balancer of connections. */
+    /** Schedules the next arrival on a random client, as a connection-level load balancer would. */
     private void awaitNext(final Arrivals arrivals) {
         if (arrivals.nextNs() == Long.MAX_VALUE) {
             return;
@@ -59,10 +59,7 @@ final class Callers {
                 });
     }
 
-    /**
-     * Callers are divided among the functions as the trace's calls are, and among the clients in
-     * turn.
-     */
+    /** Starts the callers, spread over functions by popularity and over clients round-robin. */
     private void beginClosedLoop(final int callers) {
         final long[] upTo =
                 trace.functions().stream()

@@ -5,13 +5,12 @@ import io.berth.placement.state.SplitMix64;
 import io.berth.wire.SplitMix;
 import java.util.function.IntUnaryOperator;
 
-/** Placements that no cell has. */
+/** Placement policies that exist only in the simulator, for comparison. */
 final class ComparisonPolicies {
     private ComparisonPolicies() {}
 
     /**
-     * For comparison: of all workers on which the sandbox fits the one with the least free memory,
-     * of those the one that registered first.
+     * Picks the worker with the least free memory that fits, and the earliest registered on a tie.
      */
     static final class PackPolicy implements ColdPlacementPolicy {
         @Override
@@ -37,16 +36,14 @@ final class ComparisonPolicies {
         }
     }
 
-    /** For comparison: any worker on which the sandbox fits, each as likely. */
+    /** Picks uniformly at random among the workers on which the sandbox fits. */
     static final class RandomPolicy implements ColdPlacementPolicy {
         @Override
         public int choose(final Fleet fleet, final SplitMix64 random) {
             return choose(fleet, random::nextBelow);
         }
 
-        /**
-         * @param nextBelow gives a number from 0 to below its argument.
-         */
+        /** {@code nextBelow} returns a random number from 0 up to, but excluding, its argument. */
         static int choose(final Fleet fleet, final IntUnaryOperator nextBelow) {
             if (fleet.nextThatFits(0, Fleet.ALL_ZONES) == NO_WORKER) {
                 return NO_WORKER;
@@ -55,8 +52,7 @@ final class ComparisonPolicies {
             int chosen = NO_WORKER;
             int fitting = 0;
             for (int candidate = 0; candidate < candidates; candidate++) {
-                // The n-th that fits takes the place with a chance of 1 in n: all are as likely
-                // then.
+                // Reservoir sampling: the n-th worker that fits is chosen with probability 1/n.
                 if (fleet.fits(candidate) && nextBelow.applyAsInt(++fitting) == 0) {
                     chosen = candidate;
                 }
@@ -66,9 +62,8 @@ final class ComparisonPolicies {
     }
 
     /**
-     * For comparison: every function has a home worker by its hash. Where the sandbox does not fit
-     * there, the next ones are tried in steps that are the function's own and meet every worker
-     * before one twice, as in OpenWhisk's sharding balancer.
+     * Picks the function's home worker by hash. If the sandbox does not fit there, probes all other
+     * workers with a per-function stride, as OpenWhisk's sharding balancer does.
      */
     static final class HomeWorkerPolicy implements ColdPlacementPolicy {
         @Override
@@ -89,9 +84,7 @@ final class ComparisonPolicies {
             return NO_WORKER;
         }
 
-        /**
-         * A step without a common divisor with the number of workers, so that it meets all of them.
-         */
+        /** Returns a stride that is coprime with the number of workers, so it visits them all. */
         private static int step(final long hash, final int candidates) {
             int step = 1 + (int) (hash % candidates);
             while (greatestCommonDivisor(step, candidates) != 1) {

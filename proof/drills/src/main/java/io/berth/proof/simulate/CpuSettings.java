@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * The CPUs of a simulated fleet.
  *
- * @param cores of the workers in turn.
- * @param crowdedWorkers so many workers, from the first on, lose CPU to other programs.
- * @param crowdedByPercent the part of their cores that they lose.
- * @param slowWorkers so many workers, from the last back, have slower cores.
+ * @param cores core counts, assigned to the workers round-robin.
+ * @param crowdedWorkers how many of the first workers lose CPU time to other programs.
+ * @param crowdedByPercent the share of their cores that those workers lose.
+ * @param slowWorkers how many of the last workers have slower cores.
  * @param slowSpeedPercent the speed of those cores.
  */
 public record CpuSettings(
@@ -23,7 +23,6 @@ public record CpuSettings(
     private static final int MAX_CORES = CpuLoad.MAX_CORES / CpuLoad.ONE;
     private static final double HUNDRED = 100;
 
-    /** Checks the ranges. */
     public CpuSettings {
         check(
                 !cores.isEmpty()

@@ -19,7 +19,7 @@ final class DayMeter {
     private static final int NS_PER_US = 1000;
     private static final double NS_PER_HOUR = 3600e9;
 
-    /** When the trace begins. */
+    /** The virtual time at which the trace starts. */
     final long beginNs;
 
     final long endNs;
@@ -79,9 +79,9 @@ final class DayMeter {
     }
 
     /**
-     * The caller has the result.
+     * Records a call whose result has reached the caller.
      *
-     * @param ranNs the time that the call was on its worker.
+     * @param ranNs the time that the call spent on its worker.
      * @param isBooked whether it ran under a booking that an earlier call had used.
      */
     void completed(
@@ -109,17 +109,17 @@ final class DayMeter {
         rejected.merge(reason.name(), 1L, Long::sum);
     }
 
-    /** Calls without an end. */
+    /** Returns the number of calls without an outcome. */
     long open() {
         return arrived - completed - rejectedInAll;
     }
 
-    /** Whether the trace has ended, and every call. */
+    /** Returns whether the trace has ended and all calls have finished. */
     boolean isOver() {
         return slowdowns.isOver() && open() == 0;
     }
 
-    /** What happens after the trace counts for its last minute. */
+    /** Returns the trace minute of a time. Times after the trace's end map to its last minute. */
     private int minute(final long nowNs) {
         return (int)
                 Math.min((nowNs - beginNs) / Arrivals.MINUTE_NS, coldStartsPerMinute.length - 1);
@@ -141,7 +141,7 @@ final class DayMeter {
         heldMb -= memoryMb;
     }
 
-    /** {@code byMb} more of what is held is running something; negative: less. */
+    /** Adds {@code byMb}, which may be negative, to the memory of sandboxes that run a call. */
     void busyChanged(final int byMb) {
         integrate();
         busyMb += byMb;
@@ -207,10 +207,7 @@ final class DayMeter {
         return completed == 0 ? 0 : (double) calls / completed;
     }
 
-    /**
-     * Share of placements that were cold, of each function that had a placement; ascending. Every
-     * function counts once, however often it is called.
-     */
+    /** Returns each called function's share of cold placements, in ascending order. */
     private double[] coldShares() {
         final double[] shares = new double[placedOfFunction.length];
         int count = 0;

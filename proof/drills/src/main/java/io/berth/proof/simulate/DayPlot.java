@@ -12,9 +12,8 @@ import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
- * Four charts of one or more runs in one picture, PNG or SVG by the ending of the file: cold starts
- * and idle memory over the day, how long placements waited, and cold starts against idle memory of
- * the runs. Needs no screen.
+ * Plots simulation runs in four charts: cold starts, idle memory, placement waits, and cold starts
+ * against idle memory.
  */
 public final class DayPlot {
     private static final int WIDTH = 900;
@@ -28,7 +27,7 @@ public final class DayPlot {
 
     private DayPlot() {}
 
-    /** Draws the runs; at least one. */
+    /** Writes the plot. {@code results} must not be empty. */
     public static void write(
             final Path file, final DaySettings settings, final List<DayResult> results) {
         PlotFile.write(file, 2, () -> charts(settings, results));
@@ -77,7 +76,7 @@ public final class DayPlot {
         PlotFile.addLine(chart, label, hours, values);
     }
 
-    /** The share above each value that occurred; a logarithmic axis takes no zeros. */
+    /** Plots the share of placements above each wait, omitting zeros for the logarithmic axis. */
     private static void addWaited(final XYChart chart, final String label, final DayResult result) {
         final List<Double> ms = new ArrayList<>();
         final List<Double> percent = new ArrayList<>();

@@ -22,7 +22,7 @@ public final class DayReport {
 
     private DayReport() {}
 
-    /** Everything that the figures rest on and the trace does not say. */
+    /** Prints the assumptions that the simulation adds to the trace. */
     public static void printAssumptions(
             final PrintStream out, final Trace trace, final DaySettings settings) {
         final int minutes = settings.minutes();
@@ -113,7 +113,6 @@ public final class DayReport {
         }
     }
 
-    /** A row for each run. */
     public static void printResults(final PrintStream out, final List<DayResult> results) {
         TextTable.of(results)
                 .column("policy", result -> result.policies().placement().label())

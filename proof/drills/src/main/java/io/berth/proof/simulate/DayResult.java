@@ -6,16 +6,14 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * What one run found. The figures are defined in {@code docs/placement.md}.
+ * The result of one simulation run. {@code docs/placement.md} defines the figures.
  *
- * @param warmRate placements that took an idle sandbox at once, of all placements.
- * @param coldStarts placements that waited for a sandbox started anew.
- * @param coldShares share of cold placements of each function, ascending.
- * @param idleGbHours memory held by sandboxes that run nothing, over the day.
- * @param workerUse memory held by sandboxes that run something, over the memory of the fleet, on
- *     average over the day.
- * @param bookedRate calls that ran under a booking without an entry in the log, of all completed.
- * @param series the day minute by minute, for plots.
+ * @param warmRate the fraction of placements that found an idle sandbox.
+ * @param coldStarts placements that waited for a new sandbox.
+ * @param coldShares each function's share of cold placements, in ascending order.
+ * @param idleGbHours the memory of sandboxes that ran no call, integrated over the day.
+ * @param workerUse the average fraction of the fleet's memory in sandboxes that ran a call.
+ * @param bookedRate the fraction of completed calls that used a booking and needed no log entry.
  */
 public record DayResult(
         PolicyPair policies,
@@ -41,13 +39,7 @@ public record DayResult(
     private static final double US_PER_MS = 1e3;
     private static final double NS_PER_MS = 1e6;
 
-    /**
-     * The day minute by minute.
-     *
-     * @param coldStarts placements of each minute that waited for a start.
-     * @param busyGb memory that runs something, average of each minute.
-     * @param idleGb memory held that runs nothing, average of each minute.
-     */
+    /** Per-minute values for plots: cold starts, and average memory of busy and idle sandboxes. */
     public record Series(int[] coldStarts, double[] busyGb, double[] idleGb) {}
 
     /** Time from arrival to placement in milliseconds, at a percentile of the placements. */
@@ -57,16 +49,13 @@ public record DayResult(
                 : Math.min(waitedUs.getValueAtPercentile(percentile) / US_PER_MS, waitedMsMax());
     }
 
-    /** Placements that waited for a sandbox started anew, of all placements. */
+    /** Returns the fraction of placements that waited for a new sandbox. */
     public double coldRate() {
         final long placed = waitedUs.getTotalCount();
         return placed == 0 ? 0 : (double) coldStarts / placed;
     }
 
-    /**
-     * Share of cold placements that so many percent of the functions do not exceed, 0 to 100; each
-     * function counts once.
-     */
+    /** Returns a percentile, 0 to 100, of the functions' shares of cold placements. */
     public double coldShareOfFunctions(final int percent) {
         if (coldShares.length == 0) {
             return 0;
@@ -75,7 +64,7 @@ public record DayResult(
         return coldShares[Math.max(0, rank - 1)];
     }
 
-    /** The longest wait of a placement in milliseconds, exact where the percentiles are not. */
+    /** Returns the exact longest wait for a placement; the percentiles are approximate. */
     public double waitedMsMax() {
         return longestWaitNs / NS_PER_MS;
     }

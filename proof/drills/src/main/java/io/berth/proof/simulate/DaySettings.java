@@ -7,19 +7,17 @@ import io.berth.wire.Drafts;
 import java.util.function.Consumer;
 
 /**
- * The fleet and the times of a simulated day; all in virtual time.
+ * The settings of a simulated day. All times are virtual.
  *
- * @param seed of the arrivals within a minute, the run times and the cell.
- * @param minutes simulated, from the first of the trace on, 1 to 1,440.
- * @param workers 1 to 10,000.
- * @param memoryMb memory of each worker in MB.
- * @param zones over which the workers are spread in turn, 1 to 64.
- * @param startUpNs how long a sandbox takes to start; the trace does not say.
- * @param startCpuNs the part of a start that computes.
- * @param keepAliveNs how long an idle sandbox is kept by {@code fixed}, and by {@code histogram}
- *     where it knows too little; 1 ms to 24 h.
- * @param deadlineNs how long an invocation may wait for its placement, 1 ms to 24 h.
- * @param maxQueued most waiting invocations of a function.
+ * @param seed the seed for arrivals, run times and the state machine.
+ * @param minutes how many of the trace's first minutes are simulated.
+ * @param memoryMb the memory of each worker.
+ * @param zones the number of zones, to which workers are assigned round-robin.
+ * @param startUpNs how long a sandbox takes to start, which the trace does not record.
+ * @param startCpuNs the part of a start that uses the CPU.
+ * @param keepAliveNs the keep-alive of {@code fixed}, and the fallback of {@code histogram}.
+ * @param deadlineNs how long an invocation may wait for its placement.
+ * @param maxQueued the most queued invocations per function.
  * @param warmUpNs slowdown and CPU use are measured from this time on.
  */
 public record DaySettings(
@@ -48,7 +46,6 @@ public record DaySettings(
     private static final int MAX_ZONES = 64;
     private static final int MAX_QUEUED = 1 << 20;
 
-    /** Checks the ranges. */
     public DaySettings {
         check(minutes >= 1 && minutes <= MAX_MINUTES, "--minutes is 1 to " + MAX_MINUTES);
         check(workers >= 1 && workers <= MAX_WORKERS, "--workers is 1 to " + MAX_WORKERS);
@@ -82,15 +79,13 @@ public record DaySettings(
         }
     }
 
-    /** With what is set of the draft. */
     public static DaySettings of(final Consumer<Draft> values) {
         return Drafts.filled(DaySettings.class, new Draft(), values);
     }
 
     /**
-     * As many workers as hold {@value #FLEET_OVER_RUNS} times the memory that the runs of the whole
-     * trace take on average: at that size the bursts of a day meet short memory, and more than 99 %
-     * of the invocations of the sample are run.
+     * Returns the number of workers that hold {@value #FLEET_OVER_RUNS} times the trace's average
+     * busy memory. At that size bursts exhaust memory, yet over 99 % of the sample's calls run.
      */
     public static int workersFor(final Trace trace, final int memoryMb) {
         double mbNs = 0;
@@ -103,7 +98,6 @@ public record DaySettings(
         return (int) Math.max(1, Math.min(workers, MAX_WORKERS));
     }
 
-    /** The same with what this changes. */
     public DaySettings with(final Consumer<Draft> change) {
         return Drafts.changed(this, new Draft(), change);
     }
@@ -117,12 +111,11 @@ public record DaySettings(
         return CpuMix.cores(trace, minutes, seed) / cores;
     }
 
-    /** Memory of the whole fleet in MB. */
     public long fleetMb() {
         return (long) workers * memoryMb;
     }
 
-    /** Settings while they are made. */
+    /** A mutable builder for the settings. */
     public static final class Draft {
         public long seed;
         public int minutes;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * the time that the run took.
  */
 public final class DaySimulator {
-    /** Runs and waits may go on this long after the last arrival. */
+    /** How long calls may still run or wait after the last arrival. */
     private static final long MAX_AFTERWARDS_NS = 3 * DaySettings.DAY_NS;
 
     /** With real timing, every worker has registered and reported its CPUs after this time. */
@@ -59,9 +59,9 @@ public final class DaySimulator {
     }
 
     /**
-     * Runs the whole trace, and on until every call has ended.
+     * Runs the whole trace and continues until every call has finished.
      *
-     * @throws IllegalStateException if the balancer, a worker or a client does what it must not.
+     * @throws IllegalStateException if the balancer, a worker or a client violates the protocol.
      */
     public DayResult run() {
         final long startedNs = System.nanoTime();

@@ -42,7 +42,7 @@ final class LeastConnections implements CallTarget {
         toWorkers.send(() -> run(worker, call));
     }
 
-    /** Of several with the fewest calls, each is as likely. */
+    /** Returns the worker with the fewest open calls, and breaks ties at random. */
     private int leastConnected() {
         int best = 0;
         int ties = 1;

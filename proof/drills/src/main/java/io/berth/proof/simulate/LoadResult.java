@@ -3,14 +3,12 @@ package io.berth.proof.simulate;
 import java.util.List;
 
 /**
- * What one run found about CPUs, after the warm-up.
+ * The CPU-related results of one simulation run, excluding the warm-up.
  *
  * @param slowdown response time ÷ time on a free core of normal speed.
- * @param runSlowdown the same without waits and messages: only the time on the worker counts.
+ * @param runSlowdown the slowdown of only the time on the worker, without waits and messages.
  * @param byClient the slowdown of each client's calls.
- * @param cpuUse the part of the fleet's available CPU that calls and starts used; a core counts by
- *     its speed.
- * @param cpuUseByWorker the same for each worker.
+ * @param cpuUse the fraction of the fleet's available CPU that was used, weighted by core speed.
  */
 public record LoadResult(
         Slowdown slowdown,

@@ -9,16 +9,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which worker a new sandbox starts on, or how long idle sandboxes are kept and which goes first
- * when memory is short.
+ * A placement or keep-alive policy that the simulator can run.
  *
  * @param label the name on the command line.
- * @param ofCell as a cell knows it; null: it does not.
- * @param comparison decides in place of the cell; null: the cell does.
+ * @param ofCell the cluster's setting for the policy, or null if only the simulator has it.
+ * @param comparison the simulator's own implementation, or null if the state machine decides.
  */
 public record PolicyChoice<P extends Enum<P>>(
         String label, P ofCell, ColdPlacementPolicy comparison) {
-    /** For comparison only: until memory is short; then the least recently used goes. */
+    /** For comparison only: keeps sandboxes until memory is short, then evicts in LRU order. */
     static final PolicyChoice<KeepAlivePolicy> LRU =
             new PolicyChoice<>("lru", KeepAlivePolicy.GREEDY_DUAL, null);
 
@@ -30,7 +29,7 @@ public record PolicyChoice<P extends Enum<P>>(
     static final PolicyChoice<PlacementPolicy> LEAST_CONNECTIONS =
             new PolicyChoice<>("least-connections", PlacementPolicy.HYBRID, null);
 
-    /** Those of a cell, then those for comparison only. */
+    /** The placement policies of a real cluster, followed by those for comparison only. */
     static final List<PolicyChoice<PlacementPolicy>> PLACEMENTS =
             all(
                     PlacementPolicy.class,
@@ -40,7 +39,7 @@ public record PolicyChoice<P extends Enum<P>>(
                     PREVIOUS,
                     LEAST_CONNECTIONS);
 
-    /** Those of a cell, then the one for comparison only. */
+    /** The keep-alive policies of a real cluster, followed by LRU for comparison. */
     static final List<PolicyChoice<KeepAlivePolicy>> KEEP_ALIVES = all(KeepAlivePolicy.class, LRU);
 
     @SafeVarargs
@@ -59,7 +58,7 @@ public record PolicyChoice<P extends Enum<P>>(
         return all.stream().filter(one -> one.label.equals(label)).findFirst().orElse(null);
     }
 
-    /** All names for a message. */
+    /** Returns the names as a comma-separated list. */
     static <P extends Enum<P>> String labels(final List<PolicyChoice<P>> all) {
         return all.stream().map(PolicyChoice::label).collect(Collectors.joining(", "));
     }

@@ -8,7 +8,7 @@ import io.berth.schemas.protocol.PlacementPolicy;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one run is of: a placement policy and a keep-alive. */
+/** The placement policy and the keep-alive policy of one simulation run. */
 public record PolicyPair(
         PolicyChoice<PlacementPolicy> placement, PolicyChoice<KeepAlivePolicy> keepAlive) {
     private static final int BEST_OF = 4;
@@ -19,7 +19,7 @@ public record PolicyPair(
         return placement.label() + '/' + keepAlive.label();
     }
 
-    /** What the cell is told by a logged command; what it does not have comes in as simulated. */
+    /** Returns the cluster's policy settings. {@link #simulated} supplies the other policies. */
     PolicySettings settings() {
         return PolicySettings.defaults(BEST_OF)
                 .with(
@@ -35,16 +35,12 @@ public record PolicyPair(
         return placement == PolicyChoice.PREVIOUS ? LEVEL_WITHOUT_LOAD : FeatureLevel.NEWEST;
     }
 
-    /** What a cell does not have: some placements, and eviction in the order of use. */
+    /** Returns the overrides for policies that a real cluster does not have. */
     SimulatedPolicies simulated() {
         return new SimulatedPolicies(placement.comparison(), keepAlive == PolicyChoice.LRU);
     }
 
-    /**
-     * Reads names as the command line has them.
-     *
-     * @throws IllegalArgumentException with one line for a person.
-     */
+    /** Parses command-line policy names. Throws {@link IllegalArgumentException} if unknown. */
     public static PolicyPair of(final String policy, final String keepAlive) {
         final PolicyChoice<PlacementPolicy> placement =
                 PolicyChoice.find(PolicyChoice.PLACEMENTS, policy);
@@ -68,10 +64,10 @@ public record PolicyPair(
     }
 
     /**
-     * Reads a list to compare: each item is a policy, a keep-alive or policy/keep-alive; what an
-     * item leaves open is taken from {@code base}.
+     * Parses a comma-separated list whose items are a policy, a keep-alive or policy/keep-alive.
+     * {@code base} supplies the part that an item omits.
      *
-     * @throws IllegalArgumentException with one line for a person.
+     * @throws IllegalArgumentException if an item is unknown or repeated.
      */
     public static List<PolicyPair> list(final String text, final PolicyPair base) {
         final List<PolicyPair> pairs = new ArrayList<>();

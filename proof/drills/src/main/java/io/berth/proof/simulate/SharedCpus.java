@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The CPUs of one worker under processor sharing: whatever computes gets an equal part of them, and
- * at most one core. Short work computes first and then waits. Long work alternates so often that it
- * needs its share of a core all the time.
+ * Models a worker's CPUs with processor sharing: each computing job gets an equal share, at most
+ * one core. A short job computes and then blocks. A long job is modelled as needing a constant
+ * fraction of a core.
  */
 final class SharedCpus {
     private static final long LONG_WORK_NS = 1_000_000_000L;
     private static final double PRECISION = 1e-6;
 
-    /** A call or a start. */
+    /** A running call or a sandbox start. */
     static final class Job {
         /** Time on a CPU since the owner last reset it. */
         double cpuNs;
@@ -22,7 +22,7 @@ final class SharedCpus {
 
         private final Runnable onEnd;
 
-        /** What is left of the current phase, if it never has to wait for a CPU. */
+        /** The remaining time of the current phase, assuming no waits for a CPU. */
         private double leftNs;
 
         /** The part of the current phase that computes. */
@@ -45,7 +45,7 @@ final class SharedCpus {
     private final Timeline.Alarm alarm;
     private final List<Job> jobs = new ArrayList<>();
 
-    /** How much longer computing takes than on a core of its own. */
+    /** The factor by which computing takes longer than on a dedicated core. */
     private double contention = 1;
 
     private long advancedNs;
@@ -73,7 +73,7 @@ final class SharedCpus {
         plan();
     }
 
-    /** Drops the job, if it has not ended. Its owner is not told. */
+    /** Removes an unfinished job without calling its {@code onEnd}. */
     void abort(final Job job) {
         advance();
         jobs.remove(job);

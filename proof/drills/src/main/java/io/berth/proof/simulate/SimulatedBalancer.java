@@ -79,13 +79,13 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
         return session;
     }
 
-    /** Applies a message of the operator at once, and returns the answer. */
+    /** Applies an operator's message immediately, and returns the response. */
     EgressMessage ask(final IngressMessage request) {
         machine.receive(time.nowNs(), request);
         return answer;
     }
 
-    /** Applies a command of the operator at once, and returns the id in its answer. */
+    /** Applies an operator's command immediately, and returns the ID in its response. */
     long command(final IngressMessage request) {
         final AdminResult result = (AdminResult) ask(request);
         if (result.reason != RejectReason.NONE) {
@@ -94,7 +94,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
         return result.id;
     }
 
-    // ---- what the state machine says
+    // ---- output of the state machine
 
     @Override
     public void send(final EgressMessage message) {

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The real protocol of a client. It does not retry, so that every rejection is counted. */
 final class SimulatedClient implements ClientOutput {
-    /** A client walks over its request slots whenever one is due, so many small ones are faster. */
+    /** Kept small: a client scans all its request slots, so many small clients simulate faster. */
     private static final int SLOTS_WITHOUT_BOOKINGS = 256;
 
     private static final int MAX_QUEUED_CALLS = 1 << 16;
@@ -24,7 +24,7 @@ final class SimulatedClient implements ClientOutput {
     private static final long LONGEST_PROBE_NS = 600_000_000_000L;
     private static final int CLIENT_PART = -8;
 
-    /** Takes the messages of workers. */
+    /** The receiver of the messages that workers send to this client. */
     final Consumer<DirectBuffer> fromWorkers = this::onWorkerMessage;
 
     private final Timeline time;
@@ -37,9 +37,7 @@ final class SimulatedClient implements ClientOutput {
     private final UnsafeBuffer payload =
             new UnsafeBuffer(new byte[SimulatedSandboxes.PAYLOAD_LENGTH]);
 
-    /**
-     * @param workers by their endpoints.
-     */
+    /** {@code workers} is keyed by endpoint. */
     SimulatedClient(
             final int index,
             final SimulatedFleet fleet,

@@ -22,7 +22,7 @@ import java.util.Map;
 
 /** Berth in a simulation: the balancer, the workers, the clients and the functions of the trace. */
 final class SimulatedCluster implements CallTarget {
-    /** Without real timing, leases last this long, so that idle workers rarely send a pulse. */
+    /** The lease length without real timing, so that idle workers rarely send a heartbeat. */
     static final long LONG_LEASE_NS = 3600_000_000_000L;
 
     /** A function gets bookings by default if its runs fit this timeout. */
@@ -32,7 +32,7 @@ final class SimulatedCluster implements CallTarget {
 
     final SimulatedBalancer balancer;
 
-    /** By their endpoints. */
+    /** The workers, keyed by endpoint. */
     final Map<String, SimulatedWorker> workers = new LinkedHashMap<>();
 
     private final SimulatedFleet fleet;
@@ -113,7 +113,7 @@ final class SimulatedCluster implements CallTarget {
                         });
     }
 
-    /** The timeout is a day, so that a slowed run is measured instead of being cut short. */
+    /** Creates a function with a one-day timeout, so that slowed runs are measured, not aborted. */
     private void create(
             final int index,
             final int tenant,

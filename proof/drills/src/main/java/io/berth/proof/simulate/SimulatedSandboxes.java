@@ -55,9 +55,7 @@ final class SimulatedSandboxes implements SandboxRuntime {
     private long sampledNs;
     private double sampledUsedNs;
 
-    /**
-     * @param onChange runs after the listener has been told anything.
-     */
+    /** {@code onChange} runs after every notification of the listener. */
     SimulatedSandboxes(
             final Timeline time,
             final SharedCpus cpus,
@@ -153,7 +151,7 @@ final class SimulatedSandboxes implements SandboxRuntime {
 
     // ---- the CPU meter
 
-    /** Tells what a worker's meter would: the times of each sandbox, and the state of the host. */
+    /** Reports each sandbox's CPU times and the host's load, as a real worker's meter would. */
     void sample(final LoadListener load, final int cores) {
         final double usedNs = cpus.usedNs();
         int kept = 0;

@@ -19,7 +19,7 @@ final class SimulatedWorker implements WorkerOutput {
     private static final int MAX_SANDBOXES = 1 << 16;
     private static final int WORKER_PART = -7;
 
-    /** Without real timing, rounds of samples thin out by this factor while nothing changes. */
+    /** Without real timing, the sampling interval grows by this factor while nothing changes. */
     private static final int QUIET_ROUND_FACTOR = 8;
 
     private static final long LONGEST_ROUND_NS = 512 * ROUND_NS;
@@ -41,9 +41,7 @@ final class SimulatedWorker implements WorkerOutput {
     private long changes;
     private int held;
 
-    /**
-     * @param clients gives the receiver of the messages to a client.
-     */
+    /** {@code clients} maps a client's index to the receiver of its messages. */
     SimulatedWorker(
             final int index,
             final SimulatedFleet fleet,
@@ -116,10 +114,9 @@ final class SimulatedWorker implements WorkerOutput {
     }
 
     /**
-     * A day has 345,600 rounds on each worker, and most would repeat the one before. So only the
-     * round after a change is on time, and the later ones thin out. That can only make the
-     * balancer's knowledge older. Since no message is late, the rounds are also all the polls that
-     * time needs.
+     * Restores the normal sampling interval after a change. Otherwise sampling backs off, because
+     * most of a day's 345,600 samples per worker would be identical; that can only make the
+     * balancer's view staler. Without message delays, the protocol needs no other timed polls.
      */
     private void sampleSoonAfterChange(final long nowNs) {
         final WorkerCounts counts = protocol.counts();

@@ -50,7 +50,7 @@ final class SlowdownMeter {
         return usedNs != null;
     }
 
-    /** The caller has the result of a call that was on its worker for {@code ranNs}. */
+    /** Records a completed call that spent {@code ranNs} on its worker. */
     void completed(final Call call, final long ranNs) {
         if (call.arrivedNs() >= fromNs) {
             byClient.get(call.client())

@@ -40,7 +40,7 @@ final class Timeline {
         time.at(timeNs, action);
     }
 
-    /** Runs the action at this time, after the one that is running. */
+    /** Queues an action to run at the current virtual time, after the current action. */
     void next(final Runnable action) {
         immediate.add(action);
     }
@@ -53,7 +53,7 @@ final class Timeline {
         }
     }
 
-    /** The way out of one process. It loses nothing and keeps the order of messages. */
+    /** A process's outgoing network link, which neither loses nor reorders messages. */
     final class Link {
         private final long meanDelayNs;
         private long lastArrivalNs;
@@ -73,7 +73,7 @@ final class Timeline {
             send(() -> receiver.accept(new UnsafeBuffer(copy)));
         }
 
-        /** A delay is half to one and a half times the mean. */
+        /** Schedules an arrival after 0.5 to 1.5 times the mean delay, if delays are on. */
         void send(final Runnable arrival) {
             if (hasDelays) {
                 final long delayNs = (long) (meanDelayNs * (0.5 + random.nextDouble()));
@@ -85,7 +85,7 @@ final class Timeline {
         }
     }
 
-    /** An action that is due at one time at most, which can be changed cheaply. */
+    /** A one-shot timer that is cheap to reschedule. */
     final class Alarm {
         private final Runnable action;
         private final Runnable check = this::check;

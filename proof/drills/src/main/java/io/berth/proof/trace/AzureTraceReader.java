@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * plain or gzipped. Columns are found by name.
  */
 public final class AzureTraceReader {
-    /** Resource folder of the sample that comes with Berth. */
+    /** The class path folder of the sample trace that comes with Berth. */
     public static final String BUNDLED = "/traces/azure-2019-200/";
 
-    /** The files of a directory have one day only. */
+    /** The day to pass for a directory that holds only one day's files. */
     public static final int ANY_DAY = 0;
 
     private static final String SAMPLE_PREFIX = "minute_";
@@ -29,11 +29,11 @@ public final class AzureTraceReader {
 
     private AzureTraceReader() {}
 
-    /** What becomes of functions of an application whose memory the trace does not give. */
+    /** How to treat functions for whose application the trace gives no memory size. */
     public enum MissingMemory {
-        /** They are left out and counted. */
+        /** Such functions are skipped and counted. */
         LEAVE_OUT,
-        /** They get the median of the applications of the file, and are counted. */
+        /** Such functions get the median memory of all applications, and are counted. */
         MEDIAN
     }
 
@@ -47,11 +47,7 @@ public final class AzureTraceReader {
                 MissingMemory.LEAVE_OUT);
     }
 
-    /**
-     * Reads what a command is given.
-     *
-     * @param directory {@code -} is the sample that comes with Berth.
-     */
+    /** Reads the trace in a directory, or the bundled sample if {@code directory} is "-". */
     public static Trace read(
             final String directory, final int day, final MissingMemory missingMemory) {
         return "-".equals(directory)
@@ -59,16 +55,14 @@ public final class AzureTraceReader {
                 : readDirectory(Path.of(directory), day, missingMemory);
     }
 
-    /** Reads the one file of each kind in a directory. */
+    /** Reads a directory with one file each for invocations, durations and memory. */
     public static Trace readDirectory(final Path directory) {
         return readDirectory(directory, ANY_DAY, MissingMemory.LEAVE_OUT);
     }
 
     /**
-     * Reads one day.
-     *
-     * @param day which of the public data set's days, 1 to 14: files with {@code .dNN.} in their
-     *     names; {@link #ANY_DAY} where there is one file of each kind.
+     * Reads one day, 1 to 14, from the files with {@code .dNN.} in their names. Pass {@link
+     * #ANY_DAY} if the directory has only one day.
      */
     public static Trace readDirectory(
             final Path directory, final int day, final MissingMemory missingMemory) {
@@ -80,7 +74,7 @@ public final class AzureTraceReader {
                 missingMemory);
     }
 
-    /** Reads the three tables of a day from wherever they are; closes the streams. */
+    /** Reads a day's three tables from streams, and closes the streams. */
     static Trace read(
             final InputStream invocations,
             final InputStream durations,
@@ -151,7 +145,7 @@ public final class AzureTraceReader {
         return sorted.length == 0 ? null : sorted[sorted.length / 2];
     }
 
-    /** Places of the minutes in order: one form of their names, none missing between two others. */
+    /** Returns the indexes of the per-minute columns in order. The minutes must have no gaps. */
     private static int[] minuteColumns(final CsvTable table, final String file) {
         final String prefix = table.hasColumn(SAMPLE_PREFIX + 1) ? SAMPLE_PREFIX : "";
         int last = 0;
@@ -170,7 +164,7 @@ public final class AzureTraceReader {
         return columns;
     }
 
-    /** The minute that a column is named for; 0: none. */
+    /** Returns the minute that a column name denotes, or 0 if it denotes none. */
     private static int minute(final String digits) {
         if (!digits.matches("[1-9][0-9]{0,3}")) {
             return 0;

@@ -13,7 +13,7 @@ public final class CpuMix {
 
     private CpuMix() {}
 
-    /** The millicores that a call needs, of the function with this index in its trace. */
+    /** Returns the millicores that each call of the function with this trace index needs. */
     public static int share(final long seed, final int function) {
         return SHARES[
                 (int) (TraceRandom.of(seed, function, SHARE_PART).nextDouble() * SHARES.length)];

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads one table of a trace row by row, with columns by name in any letter case. Spreadsheets save
- * tables in many forms: cells may be parted by commas, semicolons or tabs and stand in quotes, the
- * text may be UTF-8 or UTF-16. Errors name file, row (the first line is row 1) and column.
+ * Reads a trace's CSV file row by row, and finds columns by case-insensitive name. Accepts commas,
+ * semicolons or tabs, quoted cells, and UTF-8 or UTF-16. Errors name the file, row (from 1) and
+ * column.
  */
 final class CsvTable implements Closeable {
     private static final int GZIP_MAGIC = 0x1f8b;
@@ -29,13 +29,13 @@ final class CsvTable implements Closeable {
     private static final int UTF_16_LITTLE_ENDIAN_MARK = 0xfffe;
     private static final char[] SEPARATORS = {',', ';', '\t'};
 
-    /** Columns that a message lists of a heading that lacks one. */
+    /** How many of the existing columns the error for a missing column lists. */
     private static final int LISTED_COLUMNS = 8;
 
-    /** Characters of a row; a row of a day of minutes has about 10 thousand. */
+    /** The most characters in a row. A row with a whole day's minutes has about 10,000. */
     private static final int MAX_ROW_LENGTH = 1 << 18;
 
-    /** Rows of a file; a day of the public trace has about 50 thousand. */
+    /** The most rows in a file. A day of the public trace has about 50,000. */
     private static final int MAX_ROWS = 1 << 18;
 
     private final String file;
@@ -43,17 +43,14 @@ final class CsvTable implements Closeable {
     private final Map<String, Integer> columns = new LinkedHashMap<>();
     private final char separator;
 
-    /** Cells of the heading up to the last that has a name. */
+    /** The header row's cells, without trailing empty cells. */
     private final String[] heading;
 
     private final StringBuilder line = new StringBuilder();
     private String[] cells = {};
     private int row;
 
-    /**
-     * @param file name for error messages. The stream is unzipped when it starts as gzip does, and
-     *     closed with this.
-     */
+    /** Takes ownership of the stream, which may be gzipped. {@code file} names it in errors. */
     CsvTable(final String file, final InputStream stream) {
         this.file = file;
         try {
@@ -81,7 +78,7 @@ final class CsvTable implements Closeable {
         }
     }
 
-    /** The one that the heading has most of. */
+    /** Returns the separator that occurs most often in the header row. */
     private static char separatorOf(final String heading) {
         char most = SEPARATORS[0];
         long count = 0;
@@ -109,7 +106,7 @@ final class CsvTable implements Closeable {
         for (int i = 0; i < text.length(); i++) {
             final char c = text.charAt(i);
             if (c == '"') {
-                // Two of them within quotes are one that is meant.
+                // Inside a quoted cell, a doubled quote stands for one quote.
                 if (isQuoted && i + 1 < text.length() && text.charAt(i + 1) == '"') {
                     cell.append(c);
                     i++;
@@ -144,7 +141,7 @@ final class CsvTable implements Closeable {
         return null;
     }
 
-    /** A line without its end; null at the end of the file. A file is not kept whole for one. */
+    /** Returns the next line, or null at the end of the file. Limits its length to bound memory. */
     private String readLine() throws IOException {
         row++;
         line.setLength(0);
@@ -194,7 +191,7 @@ final class CsvTable implements Closeable {
         return columns.containsKey(fold(name));
     }
 
-    /** Moves to the next row. @return false at the end of the file. Empty rows are skipped. */
+    /** Moves to the next non-empty row, or returns false at the end of the file. */
     boolean nextRow() {
         try {
             for (String text = nextLine(); text != null; text = nextLine()) {
@@ -210,7 +207,7 @@ final class CsvTable implements Closeable {
         }
     }
 
-    /** Whether no cell from here on has anything in it: spreadsheets add such rows and cells. */
+    /** Returns whether all cells from this index on are blank, as spreadsheets often add them. */
     private boolean isEmpty(final int from) {
         for (int i = from; i < cells.length; i++) {
             if (!cells[i].isBlank()) {
@@ -243,9 +240,7 @@ final class CsvTable implements Closeable {
                 cause);
     }
 
-    /**
-     * @return place of a column that must be there, for the methods that take a place.
-     */
+    /** Returns the index of a required column. */
     int column(final String column) {
         final Integer index = columns.get(fold(column));
         if (index == null) {
@@ -263,14 +258,12 @@ final class CsvTable implements Closeable {
         return index;
     }
 
-    /**
-     * @return names of all columns, in lower case.
-     */
+    /** Returns all column names in lower case. */
     Set<String> columns() {
         return columns.keySet();
     }
 
-    /** Text that must be there. */
+    /** Returns the current row's text in a column, which must not be empty. */
     String text(final String column) {
         final String text = cells[column(column)].trim();
         if (text.isEmpty()) {
@@ -279,12 +272,12 @@ final class CsvTable implements Closeable {
         return text;
     }
 
-    /** A number of at least 0. */
+    /** Returns the current row's non-negative number in a column. */
     double number(final String column) {
         final String text = text(column);
         final double value;
         try {
-            // Where commas do not part cells, they part decimals.
+            // If the separator is not a comma, a comma is a decimal point.
             value = Double.parseDouble(separator == ',' ? text : text.replace(',', '.'));
         } catch (final NumberFormatException ex) {
             throw error(column, "'" + text + "' is not a number");
@@ -295,10 +288,10 @@ final class CsvTable implements Closeable {
         return value;
     }
 
-    /** A whole number from 0 to 2^31 - 1, at the place of a column. */
+    /** Returns the current row's non-negative integer in the column with this index. */
     int count(final int column) {
         final String text = cells[column].trim();
-        // Programs that know one kind of number only write 3.0 for 3.
+        // Some programs write every number as a decimal, such as 3.0 for 3.
         final boolean isDecimal = text.endsWith(".0") || text.endsWith(",0");
         try {
             final int value =

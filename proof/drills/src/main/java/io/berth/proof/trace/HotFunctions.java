@@ -15,7 +15,6 @@ public final class HotFunctions {
             "the n-th function gets 1/n of the first one's calls; a function computes for 4 to 98 ms"
                     + " on average";
 
-    /** The most functions. */
     public static final int MAX_FUNCTIONS = 10_000;
 
     private static final String SOURCE = "the built-in hot functions";
@@ -30,7 +29,7 @@ public final class HotFunctions {
 
     private HotFunctions() {}
 
-    /** Each function has a tenant of its own, and waits as much as {@link CpuMix} says. */
+    /** Builds the trace. Each function has its own tenant, and a CPU share from {@link CpuMix}. */
     public static Trace trace(final int count, final int minutes, final long seed) {
         final List<TraceFunction> functions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -51,7 +50,7 @@ public final class HotFunctions {
         return new Trace(SOURCE, functions, minutes, 0, 0);
     }
 
-    /** Whether the trace was made here, and perhaps scaled. */
+    /** Returns whether the trace came from {@link #trace}, possibly scaled. */
     public static boolean isSourceOf(final Trace trace) {
         return trace.source().startsWith(SOURCE);
     }

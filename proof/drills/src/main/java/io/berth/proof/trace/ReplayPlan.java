@@ -8,21 +8,17 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a replay does, fixed before it starts: the functions, and for every invocation when it
- * arrives, which function it calls and how long it runs. The same trace and settings always make
+ * The precomputed functions and invocations of a replay. The same trace and settings always give
  * the same plan.
  *
- * <p>The trace gives a count per minute; the arrivals of a minute are spread over it as those of a
- * Poisson process are when their number is known: independently and uniformly. Run times are drawn
- * from the percentiles of the function.
+ * <p>Each minute's invocation count is spread uniformly at random, as in a Poisson process. Run
+ * times are drawn from the function's percentiles.
  */
 public final class ReplayPlan {
     private static final long MINUTE_NS = 60_000_000_000L;
     private static final int SHORT_HASH = 12;
 
-    /**
-     * Time limits are this much longer than the longest run, so that only a stuck run meets one.
-     */
+    /** Timeouts exceed the longest run by this much, so that only a stuck run times out. */
     private static final long TIMEOUT_ROOM_MS = 90_000;
 
     private final ReplaySettings settings;
@@ -102,8 +98,7 @@ public final class ReplayPlan {
     }
 
     /**
-     * Cuts hashes to what a person can read, unless two would become one. Names have at most 64
-     * bytes.
+     * Returns a function that shortens hashes to 12 characters, or to 56 if those would collide.
      */
     private static Function<String, String> shortener(final Trace trace) {
         final Set<String> cut = new HashSet<>();
@@ -132,20 +127,18 @@ public final class ReplayPlan {
         return functions;
     }
 
-    /** Number of invocations. */
     public int size() {
         return arrivalsNs.length;
     }
 
     /**
-     * When invocation {@code i} arrives, in nanoseconds from the start of the replay; never falls
-     * with {@code i}.
+     * Returns the arrival time of invocation {@code i} after the replay's start; never decreases.
      */
     public long arrivalNs(final int i) {
         return arrivalsNs[i];
     }
 
-    /** Index in {@link #functions()} of what invocation {@code i} calls. */
+    /** Returns the index in {@link #functions()} of invocation {@code i}'s function. */
     public int functionIndex(final int i) {
         return functionIndexes[i];
     }
@@ -165,7 +158,7 @@ public final class ReplayPlan {
         return Arrays.stream(runTimesNs).max().orElse(0);
     }
 
-    /** Runs that the cap shortened. */
+    /** Returns the number of runs that were shortened to the maximum run time. */
     public long cappedRuns() {
         final long cap = settings.compressNs(runCapNs(settings));
         return Arrays.stream(runTimesNs).filter(runNs -> runNs >= cap).count();

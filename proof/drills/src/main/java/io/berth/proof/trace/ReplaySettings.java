@@ -4,17 +4,14 @@ import io.berth.wire.Drafts;
 import java.util.function.Consumer;
 
 /**
- * Which slice of a trace is replayed, and how much faster. Times here are times of the trace;
- * {@link #compressNs} turns one into a time of the replay: arrivals, run times, time limits,
- * start-up and keep-alive are divided by one factor.
+ * Which slice of a trace is replayed, and how fast. Durations are in trace time, and {@link
+ * #compressNs} converts them to replay time.
  *
- * @param fromMinute first minute of the slice, counted from 0.
- * @param minutes length of the slice.
- * @param factor how many times faster than the trace, at least 1.
- * @param seed of arrivals within a minute and of run times.
- * @param runCapMs no run is longer than this.
- * @param keepAliveMs an idle sandbox is kept this long.
- * @param startUpMs how long a sandbox takes to start; the trace does not say.
+ * @param fromMinute the slice's first minute, counted from 0.
+ * @param factor the speed-up, at least 1.
+ * @param seed the seed for arrivals within a minute and for run times.
+ * @param runCapMs the maximum run time; longer runs are shortened to it.
+ * @param startUpMs how long a sandbox takes to start, which the trace does not record.
  */
 public record ReplaySettings(
         int fromMinute,
@@ -26,7 +23,6 @@ public record ReplaySettings(
         long startUpMs) {
     private static final long NS_PER_MS = 1_000_000L;
 
-    /** Checks the ranges. */
     public ReplaySettings {
         check(fromMinute >= 0, "the first minute is below 0");
         check(minutes >= 1, "the slice is shorter than a minute");
@@ -40,22 +36,20 @@ public record ReplaySettings(
         }
     }
 
-    /** With what is set of the draft. */
     public static ReplaySettings of(final Consumer<Draft> values) {
         return Drafts.filled(ReplaySettings.class, new Draft(), values);
     }
 
-    /** Replay time of a trace time, both in nanoseconds. */
+    /** Converts a duration from trace time to replay time. */
     public long compressNs(final long traceNs) {
         return traceNs / factor;
     }
 
-    /** Replay time in nanoseconds of a trace time in milliseconds. */
     public long compressMsToNs(final long traceMs) {
         return compressNs(traceMs * NS_PER_MS);
     }
 
-    /** Settings while they are made. */
+    /** A mutable builder for the settings. */
     public static final class Draft {
         public int fromMinute;
         public int minutes;

@@ -3,17 +3,15 @@ package io.berth.proof.trace;
 import java.util.Arrays;
 
 /**
- * The run times of one function: the percentiles 0, 1, 25, 50, 75, 99 and 100 that the trace gives,
- * with straight lines between them.
+ * A function's run time distribution, interpolated linearly between the trace's percentiles.
  *
- * @param percentilesMs run times in milliseconds at {@link #PERCENTS}, never falling, none below 0.
- * @param averageMs average run time in milliseconds as the trace states it.
+ * @param percentilesMs the non-negative, non-decreasing run times at {@link #PERCENTS}.
+ * @param averageMs the average run time that the trace states.
  */
 public record RunTimes(double[] percentilesMs, double averageMs) {
     private static final int[] PERCENTS = {0, 1, 25, 50, 75, 99, 100};
     private static final double NS_PER_MS = 1e6;
 
-    /** Checks and copies. */
     public RunTimes {
         if (percentilesMs.length != PERCENTS.length) {
             throw new IllegalArgumentException(
@@ -30,15 +28,12 @@ public record RunTimes(double[] percentilesMs, double averageMs) {
         percentilesMs = percentilesMs.clone();
     }
 
-    /** The percents that the trace gives a run time for. */
+    /** Returns the percentile ranks for which the trace gives a run time. */
     public static int[] percents() {
         return PERCENTS.clone();
     }
 
-    /**
-     * Run time in nanoseconds at a quantile: the inverse of the distribution. {@code quantile} in
-     * [0, 1].
-     */
+    /** Returns the run time at a quantile from 0 to 1. */
     public long atNs(final double quantile) {
         final double percent = Math.min(100.0, Math.max(0.0, quantile * 100.0));
         int upper = 1;
@@ -52,8 +47,7 @@ public record RunTimes(double[] percentilesMs, double averageMs) {
     }
 
     /**
-     * Average run time in nanoseconds of what {@link #atNs} gives for uniform quantiles; not what
-     * the trace states, which saw every run and not seven percentiles.
+     * Returns the mean of the interpolated distribution, which may differ from the stated average.
      */
     public double meanNs() {
         double mean = 0;

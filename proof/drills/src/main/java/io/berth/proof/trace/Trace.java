@@ -6,11 +6,9 @@ import java.util.List;
 /**
  * A trace of invocations, minute by minute.
  *
- * @param source where it came from, for reports.
- * @param functions functions in the order of the file of invocations.
- * @param minutes minutes covered.
- * @param leftOut functions left out because the trace has no run times or no memory for them.
- * @param guessed functions that got the median memory, because the trace has none for them.
+ * @param source the trace's origin, for reports.
+ * @param leftOut the number of functions skipped because their run times or memory are missing.
+ * @param guessed the number of functions that got the median memory because theirs is missing.
  */
 public record Trace(
         String source, List<TraceFunction> functions, int minutes, int leftOut, int guessed) {
@@ -21,8 +19,8 @@ public record Trace(
     }
 
     /**
-     * The same day with {@code factor} times the invocations: each count is multiplied and rounded
-     * up or down by chance, so that the expected number is exact, for rare functions too.
+     * Returns the trace with {@code factor} times the invocations. Counts are rounded at random, so
+     * that the expected number is exact even for rarely called functions.
      */
     public Trace scaled(final double factor, final long seed) {
         final List<TraceFunction> scaled = new ArrayList<>();

@@ -1,14 +1,10 @@
 package io.berth.proof.trace;
 
 /**
- * One function of a trace.
+ * One function of a trace. Function, application and owner (the tenant) are named by hashes.
  *
- * @param function hash that names the function.
- * @param app hash of the application it belongs to.
- * @param owner hash of its owner: the tenant.
- * @param invocationsPerMinute invocations begun in each minute, from minute 1 on.
- * @param runTimes how long its runs take.
- * @param memoryMb average memory of its application in MB.
+ * @param invocationsPerMinute the invocations that started in each minute.
+ * @param memoryMb the average memory of the function's application.
  */
 public record TraceFunction(
         String function,
@@ -17,10 +13,7 @@ public record TraceFunction(
         int[] invocationsPerMinute,
         RunTimes runTimes,
         double memoryMb) {
-    /**
-     * Invocations in the minutes {@code from} to {@code from + minutes - 1}, counted from 0;
-     * outside the trace: 0.
-     */
+    /** Sums the invocations of {@code minutes} minutes, starting at the 0-based {@code from}. */
     public int invocations(final int from, final int minutes) {
         int sum = 0;
         for (int minute = Math.max(0, from);

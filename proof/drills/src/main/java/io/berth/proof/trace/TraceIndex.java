@@ -6,25 +6,21 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What one table of a trace says of functions or applications, for the rows of another. A name that
- * only another table spells in other letter case is found, unless it could mean two.
+ * Indexes one trace table by function or application, for joining it with another. A lookup falls
+ * back to ignoring case if the match is unambiguous.
  */
 final class TraceIndex<T> {
     private final Map<String, T> exact = new HashMap<>();
     private final Map<String, T> folded = new HashMap<>();
 
-    /**
-     * @return whether it was not there yet.
-     */
+    /** Adds a value, and returns false if the key was already present. */
     boolean add(final String key, final T value) {
         final String other = key.toLowerCase(Locale.ROOT);
         folded.put(other, folded.containsKey(other) ? null : value);
         return exact.put(key, value) == null;
     }
 
-    /**
-     * @return what was added for the name, null: nothing.
-     */
+    /** Returns the key's value, or null if there is none. */
     T get(final String key) {
         final T value = exact.get(key);
         return value == null ? folded.get(key.toLowerCase(Locale.ROOT)) : value;

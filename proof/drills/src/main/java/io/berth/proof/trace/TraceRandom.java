@@ -2,10 +2,7 @@ package io.berth.proof.trace;
 
 import io.berth.wire.SplitMix;
 
-/**
- * The generator behind arrivals and run times: TraceRandom, so that a seed means the same on every
- * Java version. Not thread safe.
- */
+/** A SplitMix64 generator, so that a seed gives the same numbers on every JVM. Not thread safe. */
 public final class TraceRandom {
     private long state;
 
@@ -13,9 +10,7 @@ public final class TraceRandom {
         state = seed;
     }
 
-    /**
-     * A generator of its own for a part of the work, so that no part shifts the numbers of another.
-     */
+    /** Returns an independent generator for one purpose, whose draws do not affect any other. */
     public static TraceRandom of(final long seed, final long part, final long subPart) {
         final TraceRandom mixer = new TraceRandom(seed);
         final long first = mixer.nextLong() ^ part * 0xD1B54A32D192ED03L;

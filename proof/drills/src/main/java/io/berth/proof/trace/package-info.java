@@ -1,2 +1,2 @@
-/** A public cloud's trace, read and turned into a plan of arrivals. */
+/** Reads a public cloud's trace and turns it into a plan of arrivals. */
 package io.berth.proof.trace;
