@@ -15,9 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Calls a function of a real cluster of processes at a steady rate and reads what each process says
- * it has allocated. Every process counts for itself (once a second, into its counters), so nothing
- * is attached to it and it runs as it does in use.
+ * Calls a function on a local cluster at a steady rate and reads how much each process allocates.
+ * Each process updates its own counters once a second, so no profiler is attached.
  */
 public final class AllocationBench extends Harness {
     private static final String ALLOCATED = "berth-allocated-bytes";
@@ -32,15 +31,11 @@ public final class AllocationBench extends Harness {
 
     private final AllocationSettings settings;
 
-    /**
-     * @param progress hears each step as a line.
-     */
     public AllocationBench(final AllocationSettings settings, final Consumer<String> progress) {
         super(progress);
         this.settings = settings;
     }
 
-    /** Starts everything and measures. */
     public AllocationResult run() {
         final LocalClusterContext context =
                 new LocalClusterContext().nodes(3).workers(3).profile(settings.profile());
@@ -79,7 +74,7 @@ public final class AllocationBench extends Harness {
                 calls.sent() - calls.completed());
     }
 
-    /** What all have allocated at one moment. */
+    /** The allocation counters of all processes at one moment. */
     private record Moment(
             long atNs,
             Map<String, CounterFile> counters,

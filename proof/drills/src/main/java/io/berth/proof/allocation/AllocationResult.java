@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What all processes allocated, and whether the calls went as they should.
+ * The allocation of each process, and the outcomes of the calls.
  *
- * @param sent calls of the part that was measured.
- * @param completed those that completed, in all.
- * @param ended otherwise, in all.
+ * @param sent calls sent in the measured period.
+ * @param completed calls that ran, over the whole benchmark.
+ * @param ended calls that did not run or have no known outcome, over the whole benchmark.
  */
 public record AllocationResult(
         List<ProcessAllocation> processes, long sent, long completed, long ended) {
@@ -34,7 +34,7 @@ public record AllocationResult(
                 .print(out);
     }
 
-    /** Garbage collections of all nodes while it was measured. */
+    /** Returns the number of garbage collections on all nodes in the measured period. */
     public long collectionsOfNodes() {
         return processes.stream()
                 .filter(process -> process.name().startsWith("node-"))
@@ -42,7 +42,6 @@ public record AllocationResult(
                 .sum();
     }
 
-    /** For JSON. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("sent", sent);

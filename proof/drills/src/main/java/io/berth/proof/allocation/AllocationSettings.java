@@ -3,17 +3,15 @@ package io.berth.proof.allocation;
 import java.util.List;
 
 /**
- * What is measured.
+ * The settings of the allocation benchmark.
  *
- * @param ratePerSecond calls.
- * @param seconds that are measured.
- * @param warmUpS at the same rate, before.
- * @param profile threads of the nodes.
- * @param jvmOptions of nodes and workers, after those that a local cluster has.
+ * @param seconds length of the measured period.
+ * @param warmUpS seconds of unmeasured load at the same rate before that period.
+ * @param profile the nodes' threading profile.
+ * @param jvmOptions options for nodes and workers, appended to the local cluster's defaults.
  */
 public record AllocationSettings(
         int ratePerSecond, int seconds, int warmUpS, String profile, List<String> jvmOptions) {
-    /** Checks the ranges. */
     public AllocationSettings {
         check("rate", ratePerSecond, 1, 100_000);
         check("duration", seconds, 5, 86_400);

@@ -4,14 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one process, or one thread of it, allocated.
+ * The allocation rate of one process or thread.
  *
- * @param name node-0, worker-1, client …
- * @param role leader, follower, worker, client.
- * @param idleBytesPerS with nothing to do.
- * @param bytesPerS under load.
- * @param callsPerS that passed it meanwhile.
- * @param collections garbage collections under load; negative: not of this alone.
+ * @param idleBytesPerS bytes allocated per second without load.
+ * @param bytesPerS bytes allocated per second under load.
+ * @param collections garbage collections under load, or -1 if the row covers only part of a JVM.
  */
 public record ProcessAllocation(
         String name,
@@ -21,12 +18,11 @@ public record ProcessAllocation(
         double callsPerS,
         long collections) {
 
-    /** All that it allocated, over the calls. */
     public double bytesPerCall() {
         return callsPerS == 0 ? 0 : bytesPerS / callsPerS;
     }
 
-    /** Without what it allocates with nothing to do. */
+    /** Returns the bytes allocated per call after subtracting the idle allocation rate. */
     public double bytesPerCallAboveIdle() {
         return callsPerS == 0 ? 0 : (bytesPerS - idleBytesPerS) / callsPerS;
     }

@@ -16,9 +16,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Calls one function at a steady rate through the low-level client, and allocates nothing itself:
- * all calls share one payload, which nobody writes. What the calling thread allocates is the
- * client's. Each call goes through the log, so that the nodes have their part.
+ * Calls one function at a steady rate through the low-level client. This class allocates nothing,
+ * so all allocation on the calling thread is the client's. Bookings are off, so that every call
+ * reaches the nodes.
  */
 final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
     private static final long PAUSE_NS = 50_000;
@@ -51,11 +51,7 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
         function = client.function(tenant, name);
     }
 
-    /**
-     * Polls for so long and calls meanwhile.
-     *
-     * @param ratePerSecond 0: only polls.
-     */
+    /** Calls at the given rate for {@code forNs}. With a rate of 0, only polls the client. */
     void run(final int ratePerSecond, final long forNs) {
         final long startNs = System.nanoTime();
         long nowNs = startNs;
@@ -80,7 +76,7 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
         client.invoke(request, this);
     }
 
-    /** Waits for the ends of all calls. */
+    /** Waits until all open calls have finished. */
     void drain() {
         client.workUntil(() -> client.openCalls() == 0, DEADLINE.toNanos());
     }

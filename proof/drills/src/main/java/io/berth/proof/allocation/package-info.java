@@ -1,4 +1,2 @@
-/**
- * How much nodes, workers and the low-level client allocate for a call ({@code berth bench alloc}).
- */
+/** {@code berth bench alloc}: the bytes that nodes, workers and the client allocate per call. */
 package io.berth.proof.allocation;

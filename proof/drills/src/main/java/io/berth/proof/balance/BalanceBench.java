@@ -6,13 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Runs the selected parts, each on a cluster of its layout. Another thread may close it. */
+/** Runs the selected parts, each on the cluster layout it needs. Any thread may close the run. */
 public final class BalanceBench implements AutoCloseable {
-    /**
-     * What was measured.
-     *
-     * @param failures one line for each turn in which calls failed.
-     */
+    /** The results. {@code failures} has one line for each turn in which calls failed. */
     public record Report(List<Comparison> comparisons, List<String> failures) {}
 
     private final Host host;

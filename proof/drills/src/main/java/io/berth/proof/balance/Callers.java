@@ -13,8 +13,8 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Callers that each make one call after another. Unlike wrk they finish the calls that they have
- * begun, so long calls are counted exactly and none runs on into the next turn.
+ * Closed-loop HTTP callers. Unlike wrk, they finish the calls that they have started, so long calls
+ * are counted exactly and no call runs into the next turn.
  */
 final class Callers {
     private final Histogram latenciesUs = new ConcurrentHistogram(3);
@@ -24,7 +24,7 @@ final class Callers {
 
     private Callers() {}
 
-    /** Starts so many callers of each URL together. Each makes at least one call. */
+    /** Starts {@code callersEach} callers per URL together. Each makes at least one call. */
     static Callers start(final List<URI> urls, final int callersEach, final int seconds) {
         final Callers callers = new Callers();
         for (final URI url : urls) {
@@ -44,7 +44,7 @@ final class Callers {
         thread.start();
     }
 
-    /** A caller stops at its first failure. Returns when it stopped. */
+    /** Calls until the time is up or a call fails, and returns the time at which it stopped. */
     private long call(final URI url, final int seconds) {
         final long untilNs = startNs.join() + TimeUnit.SECONDS.toNanos(seconds);
         long nowNs = System.nanoTime();

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * One figure of Berth beside its reference, with the target for their ratio.
+ * A measurement of Berth and of a reference, with the target for their ratio.
  *
- * @param against what the reference is: a peer, or Berth under other conditions.
- * @param berth the median of the rounds, as is {@code reference}.
- * @param ratio the median of the rounds' ratios; NaN if a side completed no call in a round.
+ * @param against the reference's name: another load balancer, or Berth under other conditions.
+ * @param berth the median over the rounds, as is {@code reference}.
+ * @param ratio the median of the rounds' ratios, or NaN if a side completed no call in a round.
  */
 public record Comparison(
         Part part,
@@ -80,7 +80,7 @@ public record Comparison(
         return Double.isNaN(ratio) ? "-" : ReportText.decimal(2, ratio);
     }
 
-    /** Has the keys of the other benchmarks' targets, and the figures behind them. */
+    /** Returns the JSON object: the keys of other benchmarks' targets, plus the measurements. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("part", Choices.nameOf(part));

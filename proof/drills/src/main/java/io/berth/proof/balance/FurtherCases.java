@@ -11,8 +11,8 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Cases that differ from the standard ones in one respect, so that rules which only suit those show
- * up. Each runs beside HAProxy, and has the targets of the standard cases with as much load.
+ * Cases that each vary one aspect of the standard cases, to expose balancing rules that suit only
+ * the standard cases. Each is compared with HAProxy, using the standard targets for that load.
  */
 final class FurtherCases {
     private static final String PEER = "HAProxy";
@@ -21,7 +21,7 @@ final class FurtherCases {
     private static final double LATENCY = 1.5;
     private static final int MANY = 16;
 
-    /** More than the peer's servers take concurrently, and few enough for a short turn. */
+    /** Callers of the slow function: enough to queue at HAProxy, few enough for a short turn. */
     private static final int MANY_LONG = 6;
 
     private final Testbed bed;
@@ -46,7 +46,7 @@ final class FurtherCases {
                 () -> start(peer, callers).finish());
     }
 
-    /** As many callers as there are CPUs, and then so many that calls must wait. */
+    /** Compares both sides with one caller per CPU, then with so many callers that calls wait. */
     private void compare(
             final String prefix, final List<URI> berth, final List<URI> peer, final int many)
             throws IOException {
@@ -99,7 +99,7 @@ final class FurtherCases {
         rounds.p99("16 callers that sleep", waiting, LATENCY);
     }
 
-    /** Loads both functions. It returns the turn of the first, and adds the other's to the list. */
+    /** Returns a load on both functions, which adds the sleeping function's turn to the list. */
     private Load both(final URI computing, final URI waiting, final List<Turn> waitingTurns) {
         return () -> {
             final Callers first = start(List.of(computing), MANY);
@@ -109,7 +109,7 @@ final class FurtherCases {
         };
     }
 
-    /** Another program takes half of the CPU of the second worker, and of the second server. */
+    /** Compares both sides while another program takes half of the second worker's CPU. */
     void unequalWorkers(final Peers peers) throws IOException {
         final String source = bed.computing(20);
         final List<URI> berth = List.of(verified(bed.deployPython("unequal", source)));

@@ -33,9 +33,7 @@ public final class Host {
     private final List<Path> directories;
     private final List<Integer> cpus;
 
-    /**
-     * @param cpuList as the kernel writes it, such as {@code 0-3,8}.
-     */
+    /** Takes {@code cpuList} in the kernel's format, such as {@code 0-3,8}. */
     Host(final List<Path> directories, final String cpuList) {
         this.directories = directories;
         cpus =
@@ -50,7 +48,7 @@ public final class Host {
                         .toList();
     }
 
-    /** This machine. HAProxy and nginx are in /usr/sbin, which a user's PATH may lack. */
+    /** Returns this machine. Also searches /usr/sbin, where HAProxy and nginx are installed. */
     public static Host local() {
         final String path =
                 System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
@@ -69,7 +67,7 @@ public final class Host {
         }
     }
 
-    /** Says in one line why one of the parts cannot run here. */
+    /** Returns why one of the parts cannot run on this machine, or empty if all can. */
     public Optional<String> obstacle(final List<Part> parts) {
         for (final Part part : parts) {
             final String name = "part " + Choices.nameOf(part);
@@ -109,7 +107,7 @@ public final class Host {
         return cpus.get(worker).toString();
     }
 
-    /** The same command, confined to the CPU of a worker. */
+    /** Wraps a command so that it is pinned to the worker's CPU. */
     List<String> onCpuOf(final int worker, final String... command) {
         final List<String> pinned =
                 new ArrayList<>(List.of(program("taskset"), "-c", cpuOf(worker)));

@@ -13,7 +13,7 @@ public enum Part {
     FRONT_ENDS(new Layout(2, 2, true), "haproxy", "python3");
 
     /**
-     * The cluster of a part. Parts with equal layouts share one.
+     * The cluster that a part needs. Parts with equal layouts share a cluster.
      *
      * @param isPinned whether each worker is confined to one CPU.
      */

@@ -15,9 +15,7 @@ import java.util.List;
 
 /** What a user would run instead of Berth: two servers behind HAProxy or nginx, on loopback. */
 final class Peers implements AutoCloseable {
-    /**
-     * The best setting for a server that computes on one CPU: one request runs, and one is ready.
-     */
+    /** HAProxy's best {@code maxconn} for a CPU-bound server: one request runs and one is ready. */
     static final int COMPUTING_REQUESTS = 2;
 
     static final int UNLIMITED_REQUESTS = 0;
@@ -42,7 +40,7 @@ final class Peers implements AutoCloseable {
                 server second 127.0.0.1:%3$d maxconn %4$d
             """;
 
-    /** One process, as with the default of one worker. Paths are relative to its directory. */
+    /** Configures a single nginx process. Paths are relative to its prefix directory. */
     private static final String NGINX =
             """
             daemon off;
@@ -101,9 +99,7 @@ final class Peers implements AutoCloseable {
         return servers;
     }
 
-    /**
-     * @param requests that each server gets concurrently; HAProxy queues the others.
-     */
+    /** Starts HAProxy, which sends each server up to {@code requests} concurrent requests. */
     URI haproxy(final List<Integer> servers, final int requests) throws IOException {
         final int port = ports.next();
         final Path settings =
@@ -115,12 +111,12 @@ final class Peers implements AutoCloseable {
                 List.of(host.program("haproxy"), "-db", "-f", settings.toString()));
     }
 
-    /** HAProxy before two new servers of a function that computes. */
+    /** Starts HAProxy in front of two new servers for a CPU-bound function. */
     URI haproxy(final String function) throws IOException {
         return haproxy(pythonServers(function), COMPUTING_REQUESTS);
     }
 
-    /** Starts nginx before two Node servers of the function. */
+    /** Starts nginx in front of two Node servers for the function. */
     URI nginx(final String function) throws IOException {
         final String script = bed.write(".cjs", function + Scripts.NODE_SERVER).toString();
         final List<Integer> servers = List.of(ports.next(), ports.next());

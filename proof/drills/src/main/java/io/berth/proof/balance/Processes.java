@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Processes that end together. Any thread may close them, and they do not outlive this JVM. */
+/** A group of child processes that any thread may kill together. They do not outlive this JVM. */
 final class Processes implements AutoCloseable {
     private final Host host;
     private final List<Process> started = new ArrayList<>();
@@ -16,7 +16,7 @@ final class Processes implements AutoCloseable {
         this.host = host;
     }
 
-    /** The kernel ends the process with the calling thread, even if the JVM is killed. */
+    /** Starts a process that the kernel kills when the calling thread exits or the JVM dies. */
     synchronized Process start(final List<String> command, final Path log) throws IOException {
         if (isClosed) {
             throw new CheckFailed("stopped");

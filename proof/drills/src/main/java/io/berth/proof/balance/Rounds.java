@@ -49,13 +49,13 @@ final class Rounds {
         return turnSeconds;
     }
 
-    /** Runs one load on an idle cluster, so that no side pays for the turn before. */
+    /** Runs a load once the cluster is idle, so that the previous turn does not affect it. */
     Turn run(final String what, final Load load) throws IOException {
         bed.awaitIdle();
         return runConcurrently(what, load);
     }
 
-    /** Runs one load, measured or not, and notes the calls that failed in it. */
+    /** Runs a load without waiting for an idle cluster, and records its failed calls. */
     Turn runConcurrently(final String what, final Load load) throws IOException {
         final String step = Choices.nameOf(part) + ": " + what;
         bed.step(step);
@@ -67,7 +67,7 @@ final class Rounds {
         return turn;
     }
 
-    /** Berth and its reference take turns. The first round only warms them up. */
+    /** Runs the loads on Berth and on the reference alternately. The first round is a warm-up. */
     Pairs inTurns(final String what, final Load berth, final String against, final Load reference)
             throws IOException {
         final Pairs pairs = new Pairs(against);
@@ -111,7 +111,7 @@ final class Rounds {
                         bound));
     }
 
-    /** For a case that can happen only once, since it needs cold functions. */
+    /** Records a comparison that is measured only once because it needs cold functions. */
     void once(
             final String name,
             final String unit,

@@ -1,6 +1,6 @@
 package io.berth.proof.balance;
 
-/** The functions that both sides run, and the peers' servers around them. */
+/** Source code of the benchmark's functions, and of the HTTP servers behind HAProxy and nginx. */
 final class Scripts {
     static final String NODE_EMPTY =
             "exports.handler = async (event) => ({ hello: event.name });\n";
@@ -32,7 +32,7 @@ final class Scripts {
             print(round(200 / seconds))
             """;
 
-    /** Follows a function's source. Its argument is the port. */
+    /** A Python HTTP server that is appended to a function's source. Its argument is the port. */
     static final String PYTHON_SERVER =
             """
 
@@ -53,7 +53,7 @@ final class Scripts {
             Server(("127.0.0.1", int(sys.argv[1])), Invoke).serve_forever()
             """;
 
-    /** Follows a function's source. Its argument is the port. */
+    /** A Node HTTP server that is appended to a function's source. Its argument is the port. */
     static final String NODE_SERVER =
             """
             const server = require("node:http").createServer((request, response) => {
@@ -65,10 +65,10 @@ final class Scripts {
             server.listen(Number(process.argv[2]), "127.0.0.1");
             """;
 
-    /** Another program that wants all of a CPU. */
+    /** A shell loop that competes for a whole CPU. */
     static final String SPINNER = "while true; do :; done";
 
-    /** Another program that wants half of a CPU, and makes up for time that it did not get. */
+    /** A script that competes for half of a CPU, and catches up on time that it did not get. */
     static final String HALF_TIME =
             """
             import time
@@ -82,7 +82,7 @@ final class Scripts {
 
     private Scripts() {}
 
-    /** Each step does the same work, so the CPU time of a call is proportional to its steps. */
+    /** Returns a Python function whose CPU time per call is proportional to {@code steps}. */
     static String pythonComputing(final long steps) {
         return """
                 def handler(event: object, context: object) -> int:

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The twelve cases with short calls: beside HAProxy, beside nginx, and bursts. */
+/** The twelve cases with short calls: comparisons with HAProxy and nginx, and bursts. */
 final class StandardCases {
     private static final int MANY = 64;
     private static final int NEIGHBOURS = 48;
@@ -23,7 +23,7 @@ final class StandardCases {
     private static final int COLD_FUNCTIONS = 60;
     private static final int WAITING_CALLERS = 50;
 
-    /** The optimising compiler needs this many turns for the path of an empty call. */
+    /** Warm-up turns that the JIT compiler needs to optimise the path of an empty call. */
     private static final int COMPILING_TURNS = 7;
 
     private final Testbed bed;
@@ -53,7 +53,7 @@ final class StandardCases {
         rounds.run("warm-up", () -> wrk.run(url, callers, turns * rounds.turnSeconds()));
     }
 
-    /** A Python function of 5 ms on two workers with one CPU each. */
+    /** Compares Berth with HAProxy, using a 5 ms Python function on two workers of one CPU each. */
     void besideHaproxy(final Peers peers) throws IOException {
         final String source = bed.computing(5);
         final URI berth = verified(bed.deployPython("compute", source));
@@ -79,7 +79,7 @@ final class StandardCases {
         rounds.p50("empty function, 48 others", besideBusyNeighbour(berth), 3);
     }
 
-    /** Each CPU is taken in turn, since the function may run on either; the worse turn counts. */
+    /** Saturates each worker's CPU in turn and keeps the worse result: calls may run on either. */
     private Pairs withATakenCpu(final URI berth) throws IOException {
         final Pairs pairs = new Pairs("no load");
         for (int round = 0; round < rounds.count(); round++) {
@@ -116,7 +116,7 @@ final class StandardCases {
         return pairs;
     }
 
-    /** An empty Node function, which shows what the path of a call costs. */
+    /** Compares Berth with nginx, using an empty Node function to show the overhead per call. */
     void besideNginx(final Peers peers) throws IOException {
         final URI berth =
                 verified(bed.deploy("hello", FunctionRuntime.NODE, Scripts.NODE_EMPTY).get(0));
@@ -125,7 +125,7 @@ final class StandardCases {
         rounds.p50(
                 "1 caller", rounds.inTurns("1 caller", load(berth, 1), "nginx", load(peer, 1)), 2);
 
-        // Before the 64 callers, whose sandboxes would stay.
+        // Measure 8 callers first, because the sandboxes started for 64 callers would stay.
         final Pairs scaling = new Pairs("8 callers");
         for (int round = 0; round < rounds.count(); round++) {
             scaling.reference().add(rounds.run("8 callers", load(berth, 8)));
@@ -140,7 +140,7 @@ final class StandardCases {
 
     void bursts() throws IOException {
         bed.step("bursts: creating %d functions", COLD_FUNCTIONS);
-        // Each has other code, so that no start profits from an earlier one.
+        // Each function has different code, so that no cold start benefits from an earlier one.
         final List<URI> cold =
                 IntStream.range(0, COLD_FUNCTIONS)
                         .mapToObj(

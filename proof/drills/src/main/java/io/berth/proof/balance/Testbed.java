@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A cluster with the settings of {@code berth cluster start}, and all that runs beside it. */
+/**
+ * A cluster with the settings of {@code berth cluster start}, and the benchmark's other programs.
+ */
 final class Testbed extends Harness {
     private static final int WORKER_MEMORY_MB = 8_192;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -36,7 +38,7 @@ final class Testbed extends Harness {
         own(() -> FileTrees.delete(directory));
         scratch = directory;
         if (layout.isPinned()) {
-            // Before the cluster starts, while the machine is still quiet.
+            // Calibrate before the cluster starts, while the machine is still quiet.
             stepsPerSecond =
                     Long.parseLong(host.run(host.program("python3"), "-c", Scripts.CALIBRATION));
         }
@@ -51,7 +53,7 @@ final class Testbed extends Harness {
         }
     }
 
-    /** Sandboxes inherit the affinity of their worker. */
+    /** Pins a worker to its CPU. Its sandboxes inherit the affinity. */
     private void pin(final int worker) {
         final LocalProcess process = cluster().worker(worker);
         final String pid = Long.toString(process.identity().orElseThrow().pid());
@@ -69,7 +71,7 @@ final class Testbed extends Harness {
                 });
     }
 
-    /** Waits until the cluster has done what the last turn left, such as starts of sandboxes. */
+    /** Waits until the cluster has finished the last turn's work, such as starting sandboxes. */
     void awaitIdle() {
         await(
                 "the cluster to become idle",
@@ -84,7 +86,7 @@ final class Testbed extends Harness {
         return host;
     }
 
-    /** An empty group of processes, which ends with the testbed at the latest. */
+    /** Returns an empty process group that is killed when the testbed closes, at the latest. */
     Processes processes() {
         return own(new Processes(host));
     }

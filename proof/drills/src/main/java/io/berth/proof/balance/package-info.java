@@ -1,2 +1,2 @@
-/** {@code berth bench balance}: Berth's load balancing, in turns with HAProxy and nginx. */
+/** {@code berth bench balance}: compares Berth's load balancing with HAProxy and nginx. */
 package io.berth.proof.balance;

@@ -7,7 +7,7 @@ import io.berth.proof.load.LoadCall;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** One client on a thread of its own, whose callers each call again when their call has ended. */
+/** A client on its own thread whose callers each call again as soon as their last call finishes. */
 final class Callers implements AutoCloseable {
     private static final long JOIN_MS = 10_000;
 
@@ -22,9 +22,7 @@ final class Callers implements AutoCloseable {
 
     private record Order(int function, int callers, long runNs, int lastCall) {}
 
-    /**
-     * @param target closed with this.
-     */
+    /** Takes ownership of {@code target} and starts the thread. */
     Callers(final ClientLoadTarget target) {
         this.target = target;
         target.listener(this::onEnded);
@@ -32,17 +30,17 @@ final class Callers implements AutoCloseable {
         thread.start();
     }
 
-    /** From now on so many call the function that the target knows by this index. */
+    /** Keeps {@code callers} calls open to the function with this index in the target. */
     void keep(final int function, final int callers, final Duration runTime) {
         follow(new Order(function, callers, runTime.toNanos(), Integer.MAX_VALUE));
     }
 
-    /** One call, while there is no other. */
+    /** Makes a single call. No other call may be open. */
     void callOnce(final int function) {
         follow(new Order(function, 1, 0, sent + 1));
     }
 
-    /** Nobody calls again. */
+    /** Stops making new calls. */
     void rest() {
         keep(0, 0, Duration.ZERO);
     }
@@ -52,15 +50,13 @@ final class Callers implements AutoCloseable {
         target.client().wake();
     }
 
-    /** Who hears the ends from now on, on the client's thread. */
+    /** Sets the listener that receives finished calls on the client's thread, and returns it. */
     <T extends Consumer<LoadCall>> T tell(final T ends) {
         listener = ends;
         return ends;
     }
 
-    /**
-     * @throws CheckFailed when a call has not completed.
-     */
+    /** Returns the number of finished calls. Throws {@link CheckFailed} if any call failed. */
     int completed() {
         if (failure != null) {
             throw new CheckFailed(failure);

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Two clients on a local cell: how they share booked slots, and what the nodes have to do. */
+/** Measures how two clients share booked slots on a local cluster, and the cost to the nodes. */
 public final class SharingBench extends Harness {
     private static final String TENANT = "bench";
     private static final List<String> FUNCTIONS = List.of("shared", "single");
@@ -32,10 +32,10 @@ public final class SharingBench extends Harness {
     private static final Duration SHORT_RUN = Duration.ofMillis(1);
     private static final Duration LONG_RUN = Duration.ofMillis(10);
 
-    /** A booking that is not used any more has gone back by then. */
+    /** The time after which a client has released an unused booking. */
     private static final Duration IDLE = Duration.ofMillis(1_300);
 
-    /** Too rare to book, and not in step with the runs. */
+    /** Pause between calls: too long to cause a booking, and no multiple of the run time. */
     private static final Duration BETWEEN_CALLS = Duration.ofMillis(113);
 
     private static final double NS_PER_MS = 1e6;
@@ -44,7 +44,7 @@ public final class SharingBench extends Harness {
     private Callers first;
     private Callers second;
 
-    /** Ratios are of calls a second. */
+    /** One round's results. {@code crowded} and {@code afterBurst} are throughput ratios. */
     private record Round(
             double crowded, double afterBurst, double evenMs, double difference, double entries) {}
 
@@ -53,7 +53,6 @@ public final class SharingBench extends Harness {
         this.rounds = rounds;
     }
 
-    /** Runs it all. */
     public List<Target> run() {
         start(newCluster().records(false).workers(2));
         createFunctions();
@@ -129,7 +128,7 @@ public final class SharingBench extends Harness {
         return perSecond(first::completed, TURN);
     }
 
-    /** The first client keeps the one slot busy; the second calls now and then. */
+    /** Measures how long occasional calls wait while another client keeps the only slot busy. */
     private Target waitForBookedSlot() {
         step("sharing: calls that need a booked slot");
         first.keep(SINGLE, 1, LONG_RUN);
@@ -156,7 +155,7 @@ public final class SharingBench extends Harness {
                 .orElse(afterNs);
     }
 
-    /** At a modest rate, as what a booking costs does not grow with its runs. */
+    /** Measures the nodes' CPU time. A modest rate suffices: a booking's cost is fixed. */
     private Target timeOfNodes() {
         step("sharing: processor time of the nodes");
         final Duration time = TURN.multipliedBy(rounds);

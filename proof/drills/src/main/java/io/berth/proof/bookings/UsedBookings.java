@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.LongArrayList;
 
-/** The bookings that a client is seen to have: tokens that have given it a second result. */
+/** Counts a client's bookings. A token counts as a booking once it has produced two results. */
 final class UsedBookings implements Consumer<LoadCall> {
     private final Long2LongCounterMap results = new Long2LongCounterMap(0);
     private final LongArrayList seenNs = new LongArrayList();
@@ -21,7 +21,7 @@ final class UsedBookings implements Consumer<LoadCall> {
         return seenNs.size();
     }
 
-    /** When there were so many, on {@link System#nanoTime()}. */
+    /** Returns the {@link System#nanoTime()} at which the client reached {@code count} bookings. */
     synchronized long reachedNs(final int count) {
         return seenNs.getLong(count - 1);
     }

@@ -1,2 +1,2 @@
-/** What bookings must show, measured on real cells. */
+/** Benchmarks of bookings on local clusters. */
 package io.berth.proof.bookings;

@@ -6,13 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a program that could talk to AWS, so that it knows one endpoint and no real account. */
+/** Runs an AWS client program in an environment with one endpoint and no real credentials. */
 public final class AwsProgram {
     private AwsProgram() {}
 
-    /**
-     * @param home its working directory, too.
-     */
+    /** Builds the process with {@code home} as its home and working directory. */
     public static ProcessBuilder of(
             final List<String> command, final Path home, final String url, final AccessKey key) {
         final ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());

@@ -21,14 +21,12 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ResourceLeakDetector;
 import java.nio.file.Path;
 
-/** The floor: Netty on as many threads as a front end, answering every request at once. */
+/** The baseline: a Netty server with as many threads as a front end, which responds immediately. */
 public final class BareServer extends SimpleChannelInboundHandler<LastHttpContent> {
     static final String PORT = "port";
     private static final byte[] BODY = {'0'};
 
-    /**
-     * @param args the path of a properties file with its port.
-     */
+    /** Takes the path of a properties file that sets the port. */
     public static void main(final String[] args) {
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
         new ServerBootstrap()

@@ -34,7 +34,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.agrona.CloseHelper;
 
-/** A front end and what it is compared with take turns, round by round. */
+/** Measures a front end and its baselines in alternating turns. */
 public final class FrontEndBench extends Harness {
     private static final String TENANT = "default";
     private static final String SYNTHETIC = "Berth, synthetic function";
@@ -53,10 +53,7 @@ public final class FrontEndBench extends Harness {
     private final Map<String, URI> subjects = new LinkedHashMap<>();
     private final List<Target> targets = new ArrayList<>();
 
-    /**
-     * @param serverless where npm has installed it; null: it is left out, and so is the Node
-     *     function.
-     */
+    /** {@code serverless} is the npm install directory, or null to skip the Node comparison. */
     public FrontEndBench(
             final int rounds,
             final int warmUpS,
@@ -74,12 +71,11 @@ public final class FrontEndBench extends Harness {
         this.serverless = serverless;
     }
 
-    /** What was measured. */
     public List<Target> run() throws IOException {
         final Path scratch = Files.createTempDirectory("berth-bench-");
         own(() -> FileTrees.delete(scratch));
         final LocalClusterContext context = newCluster().records(false).workers(1).frontEnds(1);
-        // As on hosts of their own. HTTP costs far more without the second compiler.
+        // Enable the C2 compiler, as in production. HTTP costs far more without it.
         start(context.workerJvmOption(BOTH_COMPILERS).frontEndJvmOption(BOTH_COMPILERS));
         createFunction(provisioned(TENANT, "synthetic", Wrk.CONNECTIONS));
         subjects.put(SYNTHETIC, invocations(cluster().frontEnds().url(0), "synthetic"));
@@ -235,7 +231,7 @@ public final class FrontEndBench extends Harness {
             for (final String subject : subjects.keySet()) {
                 rates.computeIfAbsent(subject, first -> new double[rounds])[round] =
                         wrk.callsPerSecond(subjects.get(subject), 1);
-                // What it has left to do must not fall into the next one's turn.
+                // Let the server finish its backlog, which would otherwise slow the next server.
                 await(subject, () -> answers(subject));
             }
         }
@@ -254,8 +250,7 @@ public final class FrontEndBench extends Harness {
 
     private static PairedRatio ratio(final double[] of, final double[] to) {
         if (Arrays.stream(to).anyMatch(rate -> rate == 0)) {
-            throw new CheckFailed(
-                    "a server has answered nothing in its turn: give a longer --warm-up");
+            throw new CheckFailed("a server completed no call in its turn: use a longer --warm-up");
         }
         return PairedRatio.of(of, to);
     }

@@ -19,7 +19,7 @@ import org.agrona.CloseHelper;
 
 /** Invokes over one connection. An HTTP library would cost more than what is measured. */
 public final class HttpCaller implements AutoCloseable {
-    /** JSON, and for a synthetic function no time. */
+    /** A payload that is valid JSON, and makes a synthetic function return immediately. */
     static final String PAYLOAD = "0";
 
     private static final Pattern LENGTH = Pattern.compile("content-length: (\\d+)");
@@ -32,10 +32,7 @@ public final class HttpCaller implements AutoCloseable {
         this.url = url;
     }
 
-    /**
-     * Connects at the first call, and names the call as SDKs do. Throws unless the function has
-     * returned.
-     */
+    /** Makes one call with an SDK-style invocation ID. Throws unless the function succeeds. */
     public void call() {
         final Random random = ThreadLocalRandom.current();
         final String request =

@@ -23,10 +23,7 @@ final class ServerlessOffline implements AutoCloseable {
 
     private final Process process;
 
-    /**
-     * @param installed where npm has put both packages.
-     * @param home holds index.js.
-     */
+    /** Starts in {@code home}, which holds index.js, with the npm packages in {@code installed}. */
     ServerlessOffline(final Path installed, final Path home, final int port) throws IOException {
         Files.writeString(home.resolve("serverless.yml"), SERVICE);
         Files.createSymbolicLink(

@@ -35,7 +35,7 @@ public final class Wrk implements AutoCloseable {
         script = Files.writeString(directory.resolve("invoke.lua"), SCRIPT.formatted(payload));
     }
 
-    /** Over 64 connections. Refusals do not count. */
+    /** Measures successful calls per second over 64 connections. */
     double callsPerSecond(final URI url, final int seconds) throws IOException {
         return run(url, CONNECTIONS, seconds).callsPerSecond();
     }

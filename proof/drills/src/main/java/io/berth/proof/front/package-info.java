@@ -1,2 +1,2 @@
-/** What a front end costs, beside the Aeron client, a bare server and serverless-offline. */
+/** Compares a front end with the Aeron client, a bare Netty server and serverless-offline. */
 package io.berth.proof.front;

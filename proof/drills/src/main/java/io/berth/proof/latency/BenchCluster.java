@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A local cluster that bears to be stopped for minutes: time-outs are long, all else is as its
- * profile has it. The optimising compilers of its processes are on, as in production.
+ * A local cluster with timeouts long enough that its processes can be paused for minutes. Its JVMs
+ * use the optimising compiler, as in production.
  */
 abstract class BenchCluster implements Subject {
     private static final int NODES = 3;
@@ -31,10 +31,7 @@ abstract class BenchCluster implements Subject {
     private final SubjectContext context;
     private long electionsBefore;
 
-    /**
-     * @param nodeMain main class of the nodes.
-     * @param workers number of them; they have keys whether they are started or not.
-     */
+    /** Creates the cluster, with keys for {@code workers} workers even if none is started. */
     BenchCluster(final SubjectContext context, final String nodeMain, final int workers) {
         this.context = context;
         final LocalClusterContext of =
@@ -60,7 +57,7 @@ abstract class BenchCluster implements Subject {
         cluster = LocalCluster.create(of);
     }
 
-    /** Time-outs of media drivers and of their clients in one process. */
+    /** Returns JVM options that make Aeron's timeouts long enough for a paused process. */
     static List<String> pauseOptions() {
         final long ns = PAUSE.toNanos();
         return List.of(
@@ -91,7 +88,6 @@ abstract class BenchCluster implements Subject {
         electionsBefore = elections();
     }
 
-    /** Nodes, and the workers that run. */
     @Override
     public final List<ProcessHandle> servers() {
         return Stream.concat(cluster.nodes().stream(), cluster.workers().stream())
@@ -122,9 +118,7 @@ abstract class BenchCluster implements Subject {
         return settings;
     }
 
-    /**
-     * @throws IllegalStateException when an election was held or a node counted an error.
-     */
+    /** Throws {@link IllegalStateException} if an election was held or a node counted an error. */
     @Override
     public void check() {
         final long elections = elections() - electionsBefore;
@@ -142,7 +136,7 @@ abstract class BenchCluster implements Subject {
     }
 
     /**
-     * @throws IllegalStateException when the cell rejected, lost or repaired anything.
+     * Throws {@link IllegalStateException} if the cluster counted rejections, losses or repairs.
      */
     final void checkCell() {
         try (AdminSession cell = AdminSession.connect(cluster.handle())) {

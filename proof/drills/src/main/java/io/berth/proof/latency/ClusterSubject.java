@@ -9,7 +9,9 @@ import io.berth.node.BerthNode;
 import java.util.List;
 import java.util.Map;
 
-/** Three nodes that decide or echo, and a loader that is client and workers at once. */
+/**
+ * Three nodes that place calls or only echo, loaded by one process acting as client and workers.
+ */
 final class ClusterSubject extends BenchCluster {
     private static final String HOST = "127.0.0.1";
     private static final int WORKERS = 2;

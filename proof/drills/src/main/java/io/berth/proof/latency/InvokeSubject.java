@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The whole thing: nodes, workers, the low-level client, a function that returns its payload. */
+/**
+ * Measures whole calls through client, nodes and workers to a function that returns its payload.
+ */
 final class InvokeSubject extends BenchCluster {
     private static final String TENANT = "bench";
     private static final String FUNCTION = "empty";
@@ -35,12 +37,12 @@ final class InvokeSubject extends BenchCluster {
         this.isBooked = isBooked;
     }
 
-    /** Each call has an entry of the log. */
+    /** Returns the subject in which every call goes through the Raft log. */
     static InvokeSubject invoke(final SubjectContext context) {
         return new InvokeSubject(context, false);
     }
 
-    /** Calls run under bookings. */
+    /** Returns the subject in which calls use bookings. */
     static InvokeSubject booked(final SubjectContext context) {
         return new InvokeSubject(context, true);
     }
@@ -64,7 +66,7 @@ final class InvokeSubject extends BenchCluster {
         new ClusterStarter(local(), line -> {}).startWorkers(Duration.ZERO);
         try (AdminSession cell = AdminSession.connect(ClusterHandle.of(ingress()), START_LIMIT)) {
             createFunction(cell);
-            // The first start is slow, and the next ones are only begun when it is known how slow.
+            // This takes a while: further starts wait until the slow first start has finished.
             final boolean started =
                     Await.until(
                             START_LIMIT,

@@ -23,7 +23,6 @@ public final class LatencyPlot {
 
     private LatencyPlot() {}
 
-    /** Draws the picture. */
     public static void write(final Path file, final LatencyReport report) {
         PlotFile.write(file, COLUMNS, () -> charts(report));
     }

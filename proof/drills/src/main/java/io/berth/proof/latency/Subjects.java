@@ -12,11 +12,10 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
-/** What can be measured: our own subjects, and those that other modules on the class path bring. */
+/** The systems that {@code berth bench} can measure: built in, or found on the class path. */
 public final class Subjects {
     private final Map<String, SubjectProvider> byName = new LinkedHashMap<>();
 
-    /** Looks for all of them. */
     public Subjects() {
         add(new Own("udp", "Aeron UDP ping-pong beside three nodes: the floor", UdpSubject::new));
         add(new Own("echo", "a bare Aeron Cluster that echoes: the floor", ClusterSubject::echo));
@@ -30,21 +29,19 @@ public final class Subjects {
         byName.put(provider.name(), provider);
     }
 
-    /** All of them by name, in the order of their turns. */
     public Map<String, SubjectProvider> byName() {
         return Map.copyOf(byName);
     }
 
-    /** All of them, in the order of their turns. */
+    /** Returns all subjects in the order in which they are measured. */
     public List<SubjectProvider> all() {
         return List.copyOf(byName.values());
     }
 
     /**
-     * Those that were asked for.
+     * Returns the subjects in a comma-separated list, or all if {@code only} is null.
      *
-     * @param only names separated by commas; null: all.
-     * @throws UserError for a name that there is not.
+     * @throws UserError if a name is unknown.
      */
     public List<SubjectProvider> chosen(final String only) {
         if (only == null) {
@@ -68,7 +65,7 @@ public final class Subjects {
         return chosen;
     }
 
-    /** One of ours. */
+    /** A built-in subject. */
     private record Own(String name, String about, Function<SubjectContext, Subject> maker)
             implements SubjectProvider {
         @Override

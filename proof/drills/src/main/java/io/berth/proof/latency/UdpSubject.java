@@ -10,7 +10,7 @@ import io.berth.transport.FreePorts;
 import java.util.List;
 import java.util.Map;
 
-/** The floor of the payload's path: from a process to another over Aeron and back. */
+/** The baseline for the payload path: an Aeron UDP round trip between two processes. */
 final class UdpSubject implements Subject {
     private static final String HOST = "127.0.0.1:";
     private static final List<String> HEAP = List.of("-Xms32m", "-Xmx192m");

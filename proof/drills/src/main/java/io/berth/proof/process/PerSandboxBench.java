@@ -22,19 +22,21 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A burst of calls that wait: in few shared sandboxes, beside a synthetic sandbox for each. */
+/**
+ * Compares bursts of sleeping calls in multi-slot sandboxes with one synthetic sandbox per call.
+ */
 public final class PerSandboxBench extends Harness {
     private static final String TENANT = "bench";
     private static final int SLOTS = AdminClient.MAX_PER_SANDBOX;
     private static final int MEMORY_MB = 128;
     private static final int WARM_UP_ROUNDS = 8;
 
-    /** Each process compiles for itself, after some thousand calls. */
+    /** Enough bursts for each sandbox process's JIT compiler, which needs thousands of calls. */
     private static final int WARM_UP_BURSTS = 200;
 
     private static final byte[] NO_WAIT = {'0'};
 
-    /** Microseconds, which is JSON too. */
+    /** The payload: the time to sleep in microseconds, which is also valid JSON. */
     private static final byte[] WAIT = "100000".getBytes(StandardCharsets.US_ASCII);
 
     private static final String PYTHON =
@@ -47,12 +49,12 @@ public final class PerSandboxBench extends Harness {
     private BerthClient client;
 
     /**
-     * What was measured of one function.
+     * The measurements of one function.
      *
-     * @param ms median from the first call of a burst to its last result.
-     * @param ratio to the first row.
-     * @param countedMb what its sandboxes take of the worker's memory for sandboxes.
-     * @param privateMb what their processes hold after a burst; a synthetic sandbox has none.
+     * @param ms the median time from a burst's first call to its last result.
+     * @param ratio that time relative to the baseline in the first row.
+     * @param countedMb the worker memory that the function's sandboxes reserve.
+     * @param privateMb the private memory of its processes after a burst; 0 for synthetic ones.
      */
     public record Row(
             String function,
@@ -70,7 +72,7 @@ public final class PerSandboxBench extends Harness {
         this.calls = calls;
     }
 
-    /** The functions take turns; those of a language only where it is installed. */
+    /** Measures the functions in alternation. Skips Node or Python if it is not installed. */
     public List<Row> run(final int rounds) {
         start(
                 new LocalClusterContext()

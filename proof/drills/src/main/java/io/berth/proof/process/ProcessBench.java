@@ -23,19 +23,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a process costs a call, at the caller, beside floors that take turns with it. */
+/**
+ * Measures warm calls and cold starts of sandbox processes, in alternation with their baselines.
+ */
 public final class ProcessBench extends Harness {
     private static final String TENANT = "bench";
     private static final String IN_WORKER = "in-worker";
     private static final byte[] PAYLOAD = "[\"a small event\"]".getBytes(UTF_8);
     private static final int CALLS_A_TURN = 500;
 
-    /** For the end of the sandbox before, which is no part of a start. */
+    /** The time for the previous sandbox to exit, so that it does not slow the measured start. */
     private static final Duration SETTLE = Duration.ofMillis(200);
 
     private BerthClient client;
 
-    /** Medians, in milliseconds. */
+    /** A median, its baseline ({@code floor}) and the allowed difference, in milliseconds. */
     public record Row(String what, double ms, String floor, double floorMs, double allowedMs) {
         public double aboveMs() {
             return ms - floorMs;
@@ -46,7 +48,7 @@ public final class ProcessBench extends Harness {
         super(steps);
     }
 
-    /** Each after as many that are not measured. */
+    /** Measures this many cold starts and warm calls, each after as many for warm-up. */
     public List<Row> run(final int starts, final int calls) {
         final Path python = python();
         start(new LocalClusterContext().nodes(1).workers(1));
@@ -130,7 +132,7 @@ public final class ProcessBench extends Harness {
         return rows;
     }
 
-    /** The first call of a new function, whose code the worker has. */
+    /** Measures the first call of new functions whose code the worker has already cached. */
     private Row coldStarts(final FunctionSettings like, final Path python, final int starts) {
         final long[] coldNs = new long[2 * starts];
         final long[] floorNs = new long[2 * starts];
@@ -181,7 +183,7 @@ public final class ProcessBench extends Harness {
         return tookNs;
     }
 
-    /** Of the second half. */
+    /** Returns the median of the array's second half. The first half is warm-up. */
     private static double medianMs(final long[] ns) {
         Arrays.sort(ns, ns.length / 2, ns.length);
         return ns[ns.length * 3 / 4] / 1e6;

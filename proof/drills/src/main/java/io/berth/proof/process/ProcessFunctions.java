@@ -25,7 +25,7 @@ import java.util.Optional;
 public final class ProcessFunctions {
     private ProcessFunctions() {}
 
-    /** The same drill with a process for each sandbox. */
+    /** Returns a variant of the drill in which each sandbox is a process. */
     public static Drill inProcesses(final Drill drill) {
         return new Drill(
                 drill.name(),
@@ -57,10 +57,8 @@ public final class ProcessFunctions {
     }
 
     /**
-     * Stores one file, which it writes into the cluster's directory, with {@code app.handler} as
-     * its handler.
-     *
-     * @return the settings with that code.
+     * Stores a one-file script with the handler {@code app.handler}, and returns the function's
+     * settings with that code.
      */
     public static FunctionSettings script(
             final LocalCluster cluster,
@@ -81,7 +79,7 @@ public final class ProcessFunctions {
         }
     }
 
-    /** The same with a handler of one class. */
+    /** Stores a single Java handler class to run in its own process, and returns the settings. */
     public static FunctionSettings isolated(
             final LocalCluster cluster, final FunctionSettings function, final Class<?> handler) {
         final Path jar = cluster.directory().resolve("isolated.jar");

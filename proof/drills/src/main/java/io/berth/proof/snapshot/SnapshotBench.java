@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Fills a real cluster of processes with sandboxes, calls a function at a constant rate, and has
- * snapshots taken meanwhile: how long callers wait, and whether anybody holds an election.
+ * Fills a local cluster with sandboxes and takes snapshots under a constant load. Measures how long
+ * callers wait, and whether a snapshot causes an election.
  */
 public final class SnapshotBench extends Harness {
     private static final String TENANT = "snapshot";
@@ -34,15 +34,11 @@ public final class SnapshotBench extends Harness {
 
     private final SnapshotSettings settings;
 
-    /**
-     * @param progress hears each step as a line.
-     */
     public SnapshotBench(final SnapshotSettings settings, final Consumer<String> progress) {
         super(progress);
         this.settings = settings;
     }
 
-    /** Starts everything and measures. */
     public SnapshotResult run() {
         start(
                 new LocalClusterContext()
@@ -82,7 +78,7 @@ public final class SnapshotBench extends Harness {
                 FILL_LIMIT,
                 () -> wanted + " idle sandboxes",
                 () -> {
-                    // Each look is an entry of the log.
+                    // Poll slowly, because each status query adds a log entry.
                     pass(Duration.ofMillis(500));
                     final int idle = operator().status().sandboxesIdle();
                     step("%d of %d sandboxes idle", idle, wanted);
@@ -101,7 +97,7 @@ public final class SnapshotBench extends Harness {
                                 connect(DEADLINE, TENANT, List.of(LOAD)).withoutBookings(),
                                 DEADLINE,
                                 calls));
-        // When each was asked for, when it was there, and elections meanwhile.
+        // For each snapshot: request time, completion time and number of elections.
         final List<long[]> taken = new ArrayList<>();
         for (int i = 0; i < settings.snapshots(); i++) {
             pass(QUIET);
@@ -126,7 +122,7 @@ public final class SnapshotBench extends Harness {
     private static SnapshotPause pause(final CallLog calls, final long[] one) {
         final long quietNs = TimeUnit.SECONDS.toNanos(2);
         final long aroundNs = TimeUnit.SECONDS.toNanos(1);
-        // A call may be caught by it that was meant to start a moment before.
+        // The snapshot may also delay calls that were due just before it was requested.
         final long caughtNs = one[0] - aroundNs / 10;
         final long[] before = waitsNs(calls, one[0] - quietNs, caughtNs);
         final long[] during = waitsNs(calls, caughtNs, one[1] + aroundNs);
@@ -138,7 +134,7 @@ public final class SnapshotBench extends Harness {
                 one[2]);
     }
 
-    /** How long the calls that were meant to start in a time waited for placements, in order. */
+    /** Returns the sorted placement latencies of the calls that were due in a window. */
     private static long[] waitsNs(final CallLog calls, final long fromNs, final long toNs) {
         return calls.where(call -> call.isPlaced() && call.startedIn(fromNs, toNs)).stream()
                 .mapToLong(call -> call.placedNs() - call.startNs())
@@ -146,7 +142,7 @@ public final class SnapshotBench extends Harness {
                 .toArray();
     }
 
-    /** Asks again where the leader that was asked led no longer. */
+    /** Takes a snapshot, and retries in case the leader changed during the request. */
     private void takeOne() {
         for (int attempt = 1; ; attempt++) {
             try {

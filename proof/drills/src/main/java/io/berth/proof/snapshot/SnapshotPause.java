@@ -4,17 +4,16 @@ import io.berth.ops.cell.Reports;
 import java.util.Map;
 
 /**
- * One snapshot under load, times in nanoseconds.
+ * The effect of one snapshot under load.
  *
- * @param tookNs from the request until the leader counts it.
- * @param medianBeforeNs the middle one of the waits for a placement in the seconds before.
- * @param longestBeforeNs the longest of them.
- * @param longestNs longest wait of the calls while it was taken: the pause that a client sees.
- * @param elections of any node meanwhile.
+ * @param tookNs the time from the request until the leader counted the snapshot.
+ * @param medianBeforeNs the median placement latency in the seconds before the snapshot.
+ * @param longestBeforeNs the longest placement latency in those seconds.
+ * @param longestNs the longest placement latency during the snapshot: the pause that clients see.
  */
 public record SnapshotPause(
         long tookNs, long medianBeforeNs, long longestBeforeNs, long longestNs, long elections) {
-    /** For reports, in milliseconds. */
+    /** Returns the JSON object, with times in milliseconds. */
     public Map<String, Object> toMap() {
         return Reports.fields(this);
     }

@@ -5,16 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of the snapshots.
+ * The result of the snapshot benchmark.
  *
- * @param sandboxes of the state.
- * @param fillMs how long it took to start them.
- * @param serviceMs longest time that the state machine of a node was busy with one, as its counter
- *     says.
- * @param totalMs longest time from its beginning to its end in the log of a node, likewise.
- * @param pauses one for each.
- * @param invocations begun in all.
- * @param completed of those.
+ * @param fillMs the time to start all sandboxes.
+ * @param serviceMs the longest time that any node's state machine spent on a snapshot.
+ * @param totalMs the longest total duration of a snapshot on any node.
+ * @param pauses the effect of each snapshot.
  */
 public record SnapshotResult(
         int sandboxes,
@@ -30,7 +26,6 @@ public record SnapshotResult(
                 && pauses.stream().allMatch(pause -> pause.elections() == 0);
     }
 
-    /** For reports. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = Drafts.values(this);
         map.remove("pauses");

@@ -3,15 +3,12 @@ package io.berth.proof.snapshot;
 import java.nio.file.Path;
 
 /**
- * What is measured.
+ * The settings of the snapshot benchmark.
  *
- * @param sandboxes idle ones that the state has when the snapshot is taken.
- * @param functions that they belong to, in equal parts.
- * @param profile threads of the nodes.
- * @param failoverProfile how soon a leader is held for dead.
- * @param ratePerSecond invocations all the while.
- * @param snapshots taken one after another.
- * @param directory of the cluster, null: a temporary one.
+ * @param sandboxes the number of idle sandboxes, divided equally among the functions.
+ * @param profile the nodes' threading profile.
+ * @param failoverProfile the nodes' failover timeouts: default or fast.
+ * @param directory the cluster's directory, or null for a temporary directory.
  */
 public record SnapshotSettings(
         int sandboxes,
@@ -31,7 +28,6 @@ public record SnapshotSettings(
     private static final int MAX_RATE = 10_000;
     private static final int MAX_SNAPSHOTS = 20;
 
-    /** Checks the ranges. */
     public SnapshotSettings {
         check("sandboxes", sandboxes, 1, MAX_SANDBOXES);
         check("functions", functions, 1, Math.min(MAX_FUNCTIONS, sandboxes));
@@ -45,7 +41,7 @@ public record SnapshotSettings(
         }
     }
 
-    /** Workers that hold the sandboxes, and those of the load. */
+    /** Returns the number of workers needed for the idle sandboxes and the load's sandboxes. */
     int workers() {
         return sandboxes / SANDBOXES_OF_A_WORKER + 1;
     }

@@ -1,2 +1,2 @@
-/** What a snapshot of a large state costs the callers of a real cluster. */
+/** {@code berth bench snapshot}: measures how a snapshot of a large state delays callers. */
 package io.berth.proof.snapshot;

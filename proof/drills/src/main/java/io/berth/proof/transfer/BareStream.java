@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The floor: one Aeron stream over loopback between two drivers like those of clients, with their
- * MTU, each on a thread of its own. Its receiver only counts.
+ * The baseline for transfers: one Aeron stream over loopback between two media drivers that are
+ * configured like a client's, each on its own thread. The receiver only counts bytes.
  */
 final class BareStream implements AutoCloseable {
     private static final int STREAM_ID = 1;
@@ -39,7 +39,7 @@ final class BareStream implements AutoCloseable {
                                 "aeron:udp?endpoint=" + subscription.resolvedEndpoint(), STREAM_ID);
     }
 
-    /** How long it takes until all the bytes have arrived, in nanoseconds. */
+    /** Sends the bytes and returns the nanoseconds until all had arrived. */
     long send(final DirectBuffer bytes) {
         sent = 0;
         received = 0;
@@ -79,7 +79,7 @@ final class BareStream implements AutoCloseable {
         final long startNs = System.nanoTime();
         while (!isDone.getAsBoolean()) {
             if (failure != null || System.nanoTime() - startNs > LIMIT_NS) {
-                throw new CheckFailed("the bare stream does not get on", failure);
+                throw new CheckFailed("the bare stream has stalled", failure);
             }
             idle.idle(
                     driver.runDriver()

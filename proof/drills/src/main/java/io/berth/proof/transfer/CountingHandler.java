@@ -4,7 +4,7 @@ import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
 import java.nio.ByteBuffer;
 
-/** A Java function that answers how many bytes it got. Stands alone in a jar. */
+/** A Java function that returns its payload's length. It is packaged alone in a jar. */
 public final class CountingHandler implements FunctionHandler {
     @Override
     public byte[] handle(final byte[] payload, final InvocationContext context) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/** Large payloads on a cell of one node and one worker, in turns with what they are compared to. */
+/** Measures large payloads on one node and one worker, in alternation with their baselines. */
 public final class TransferBench {
     private static final int TRANSFERS = 4;
     private static final int WARM_UP_CALLS = 20_000;
@@ -21,9 +21,7 @@ public final class TransferBench {
 
     private TransferBench() {}
 
-    /**
-     * @param rounds of 3 s without transfers and 3 s with them.
-     */
+    /** Runs the benchmark. Each round has 3 s without transfers and 3 s with transfers. */
     public static List<Target> measure(final Harness harness, final int rounds) {
         final LocalCluster cluster =
                 harness.start(

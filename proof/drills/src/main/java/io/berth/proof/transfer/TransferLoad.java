@@ -22,12 +22,12 @@ final class TransferLoad implements AutoCloseable {
 
     private static final long SMALL_EVERY_NS = 10_000_000L;
 
-    /** 10 MB a second. */
+    /** Paces a transfer at 10 MB per second. */
     private static final long NS_PER_BYTE = 100;
 
     private static final long CHUNK_NS = PayloadLimits.CHUNK * NS_PER_BYTE;
 
-    /** Its bytes are there from the start, or come chunk by chunk. */
+    /** A payload that is available immediately or, if paced, one chunk at a time. */
     private record Source(int payloadLength, long startNs, boolean isPaced)
             implements PayloadSource {
         @Override
@@ -70,7 +70,7 @@ final class TransferLoad implements AutoCloseable {
         large = client.function(TENANT, LARGE);
     }
 
-    /** One call after the other as fast as they go, so that their code is compiled. */
+    /** Makes small calls back to back, so that the JIT compiles their code path. */
     void warmUp(final int calls) {
         for (int i = 0; i < calls; i++) {
             call(small, Long.BYTES, false);
@@ -86,12 +86,12 @@ final class TransferLoad implements AutoCloseable {
         return System.nanoTime() - startNs;
     }
 
-    /** Records 100 small calls a second, each from when it was due, beside so many transfers. */
+    /** Records the latency of 100 small calls a second during this many concurrent transfers. */
     void callSmall(final int transfers, final long durationNs, final Histogram into) {
         latenciesNs = into;
         final long transferNs = transfers == 0 ? 0 : PayloadLimits.WHOLE * NS_PER_BYTE;
         long largeNs = System.nanoTime();
-        long smallNs = largeNs + transferNs; // when all of them are under way
+        long smallNs = largeNs + transferNs; // when all transfers have started
         for (final long endNs = smallNs + durationNs; smallNs < endNs; ) {
             if (pacedOpen < transfers && System.nanoTime() >= largeNs) {
                 pacedOpen++;
@@ -111,7 +111,7 @@ final class TransferLoad implements AutoCloseable {
         latenciesNs = null;
     }
 
-    /** The mean time of the calls that were to go at 10 MB a second, in nanoseconds. */
+    /** Returns the mean duration of the calls that were paced at 10 MB per second. */
     long meanPacedNs() {
         return pacedNs / pacedCalls;
     }

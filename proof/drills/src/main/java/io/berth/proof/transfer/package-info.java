@@ -1,2 +1,2 @@
-/** Measures large payloads: how fast they go, and what they cost small calls. */
+/** Measures the throughput of large payloads and their effect on the latency of small calls. */
 package io.berth.proof.transfer;
