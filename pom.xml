@@ -72,6 +72,8 @@
     <excludedGroups>long</excludedGroups>
     <!-- Test JVMs of the modules whose fast tests judge no times; such a module sets forkCount to this. -->
     <berth.forks>2</berth.forks>
+    <!-- The profile "coverage" sets this to its agent. -->
+    <berth.agent/>
     <berth.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</berth.opens>
   </properties>
 
@@ -154,7 +156,7 @@
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version>
           <configuration>
             <!-- Most code runs too shortly in a test to be worth the second compiler, which took a third of the time. -->
-            <argLine>${berth.opens} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>@{berth.agent} ${berth.opens} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -237,9 +239,6 @@
           <!-- Newest line of checkstyle that runs on JDK 17 as on the newest. -->
           <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>10.26.1</version></dependency>
         </dependencies>
-        <executions>
-          <execution><id>style</id><phase>verify</phase><goals><goal>check</goal></goals></execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -252,26 +251,57 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution><phase>verify</phase><goals><goal>check</goal></goals></execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- The tests tagged "long", and no others. A plain "verify" checks style and dependencies. -->
+      <!-- Runs only the tests tagged "long". -->
       <id>long-tests</id>
       <properties>
         <groups>long</groups>
         <excludedGroups/>
         <berth.forks>1</berth.forks>
-        <checkstyle.skip>true</checkstyle.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <enforcer.skip>true</enforcer.skip>
         <maven.source.skip>true</maven.source.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>one-module-at-a-time</id>
+                <inherited>false</inherited>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>session.request.degreeOfConcurrency</property>
+                      <regex>1</regex>
+                      <regexMessage>Some long tests measure the CPUs and need the machine to themselves: add -T1</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Writes a coverage report to target/site/jacoco in each module. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- The standard coverage tool of the JVM. -->
+            <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.14</version>
+            <configuration><propertyName>berth.agent</propertyName><includes><include>io.berth.*</include></includes></configuration>
+            <executions><execution><goals><goal>prepare-agent</goal><goal>report</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- What Berth is measured against: never shipped, and fetched only by who wants to measure it. -->

@@ -10,6 +10,7 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.view.CallJournal;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Thousands of random commands, sane and insane, the invariants checked after each; copies decide
  * as the original.
  */
+@Tag("long")
 class RandomCommandsTest {
     private static final int COMMANDS = 8_000;
 

@@ -22,9 +22,11 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.schemas.protocol.WorkerState;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What one entry does is bounded by counts, and all of it is done in the end (rule 34). */
+@Tag("long")
 class StepBudgetTest {
     /** Of all parts of an entry, each of which may overdraw by one thing of at most 34 steps. */
     private static final int MAX_STEPS =

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the tools of Debian, systemd and Prometheus say of the package. */
+@Tag("long")
 class PackageTest {
     @TempDir private Path directory;
 
     @Test
-    @Tag("long")
     void shouldPassLintianWithoutAWarning() throws Exception {
         Installation.assumePrograms("lintian");
         try (Installation host = new Installation(directory)) {

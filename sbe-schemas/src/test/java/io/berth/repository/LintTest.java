@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code config/lint}: what spotless, checkstyle and the compiler do for Java, for the rest. */
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class LintTest {
     private static final int NOT_INSTALLED = 77;
 
@@ -27,7 +28,6 @@ class LintTest {
         check(tool);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"mypy", "tsc"})
     void shouldHaveSoundTypes(final String tool) throws Exception {

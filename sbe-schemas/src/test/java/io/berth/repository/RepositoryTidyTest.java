@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The hygiene of every file that the repository tracks. */
+@Tag("long")
 class RepositoryTidyTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final long MAX_BYTES = 500_000;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,6 +30,7 @@ class CorpusTest {
                 new InputRunner(target.target(), LIMIT_NS, MAX_ALLOCATED).run(kept.iterator()));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(Targets.class)
     void shouldBearRandomChangesOfWhatIsKept(final Targets target) {

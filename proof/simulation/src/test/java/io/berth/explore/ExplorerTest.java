@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,6 +40,7 @@ class ExplorerTest {
         return new Explorer(scenario, settings, tampering, line -> {}).run();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("scenarios")
     void shouldFindNothingWithinAFewChoices(final String name) {
@@ -128,6 +130,7 @@ class ExplorerTest {
         assertFound(scenario, 7, PlantedFault::believingAnyCompleted, "without an event");
     }
 
+    @Tag("long")
     @Test
     void shouldFindThatALostWorkerGoesOnWithoutALease() {
         final Scenario scenario =

@@ -13,12 +13,14 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The arrows of docs/architecture.md: they go one way, and what is pure stays pure. */
+@Tag("long")
 class LayersTest {
     private static final JavaClasses BERTH =
             new ClassFileImporter()

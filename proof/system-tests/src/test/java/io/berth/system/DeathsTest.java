@@ -9,6 +9,7 @@ import io.berth.proof.drill.WorkerDrills;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Berth is for, on a real cell: the leader dies under load, and a worker with runs inside. */
@@ -34,6 +35,7 @@ class DeathsTest {
         assertPasses(NodeDrills.leaderLoss(Signal.KILL), RATE, fleet.cluster);
     }
 
+    @Tag("long")
     @Test
     void shouldTellLostAndCountTheSlotsOfAKilledWorker() {
         assertPasses(WorkerDrills.loss(Duration.ofSeconds(2)), RATE, fleet.cluster);

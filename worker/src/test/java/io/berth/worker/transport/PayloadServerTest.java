@@ -44,6 +44,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,6 +182,7 @@ class PayloadServerTest {
         }
     }
 
+    @Tag("long")
     @Test
     void shouldServeManyCallersWithABoundedNumberOfPairs() {
         final List<Caller> callers = new ArrayList<>();

@@ -207,7 +207,7 @@ public final class BenchHeartCommand extends ReportingCommand {
                         Locale.ROOT,
                         "state of %d sandboxes: %.1f MB; bytes a sandbox %.1f, a function %.1f, a histogram %.1f",
                         sizes.sandboxes(),
-                        sizes.total() / NS_PER_MS,
+                        sizes.total() / 1e6,
                         sizes.perSandbox(),
                         sizes.perFunction(),
                         sizes.perHistogram()));
