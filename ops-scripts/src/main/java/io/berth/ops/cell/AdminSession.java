@@ -37,17 +37,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What an operator can ask of a cell. Every call waits for its answer, bounded; without one, or
- * with a refusal, it throws {@link CheckFailed} with one line that says why. Not thread safe.
+ * Sends an operator's requests to a cluster. Each method blocks until the response arrives, and
+ * throws {@link CheckFailed} on timeout or rejection. Not thread safe.
  */
 public class AdminSession implements AutoCloseable {
-    /** Why another version or alias is refused. */
     public static final String TOO_MANY_VERSIONS =
             ("a function has at most %s versions and %s aliases,"
                             + " which count toward the cluster's function limit: delete some")
                     .formatted(Qualifier.MAX_VERSIONS, Qualifier.MAX_ALIASES);
 
-    /** Why more provisioned sandboxes are refused. */
     public static final String PROVISIONED_TOO_HIGH =
             "the provisioned sandboxes of all versions together would exceed the concurrency limit";
 
@@ -55,9 +53,7 @@ public class AdminSession implements AutoCloseable {
 
     private final AdminClient client;
 
-    /**
-     * @param client null: in a test, which answers for it.
-     */
+    /** The client may be null in tests that override the requests. */
     protected AdminSession(final AdminClient client) {
         this.client = client;
     }
@@ -72,7 +68,7 @@ public class AdminSession implements AutoCloseable {
         return asking("connect", () -> new AdminSession(AdminClient.connect(cluster, timeout)));
     }
 
-    /** Creates a function or changes it: a new version where a sandbox would differ. @return it. */
+    /** Creates or changes a function. Returns its revision, which is new if sandboxes change. */
     public int createFunction(final FunctionSettings settings) {
         checkNoVersion(settings);
         return order(
@@ -138,21 +134,20 @@ public class AdminSession implements AutoCloseable {
         }
     }
 
-    /** Sets how many calls a sandbox of a function takes at once. */
+    /** Sets the number of concurrent calls per sandbox. */
     public void setPerSandbox(final String tenant, final String name, final int calls) {
         order(
                 "set calls per sandbox of " + tenant + "/" + name,
                 () -> client.setPerSandbox(tenant, name, calls));
     }
 
-    /** Sets whether a function gets bookings. */
     public void setBookings(final String tenant, final String name, final BookingMode mode) {
         order(
                 "set bookings of " + tenant + "/" + name,
                 () -> client.setBookings(tenant, name, mode));
     }
 
-    /** Throws one line where the cell is below the feature level of bookings. */
+    /** Rejects the option if the cluster is below feature level 2, which introduced bookings. */
     public void checkBookings(final String option) {
         if (!asking("get the status", client::knowsBookings)) {
             throw new CheckFailed(option + " needs feature level 2: see berth cluster status");
@@ -179,7 +174,6 @@ public class AdminSession implements AutoCloseable {
         changeVersions(what, versions -> versions.delete(owner, found));
     }
 
-    /** The versions and aliases of a function. */
     public FunctionVersions versions(final String tenant, final String name) {
         final FunctionVersions read =
                 asking("list versions", () -> client.versions().read(tenant, name));
@@ -189,7 +183,7 @@ public class AdminSession implements AutoCloseable {
         return read;
     }
 
-    /** The function whose version or alias is called so; null: it is none. */
+    /** Returns the function that owns this version or alias, or null if the name is neither. */
     public FunctionVersions ownerOf(final String tenant, final String name) {
         final int colon = name.lastIndexOf(':');
         final FunctionInfo base =
@@ -205,7 +199,7 @@ public class AdminSession implements AutoCloseable {
         return read.findQualified(name) == null ? null : read;
     }
 
-    /** Changes versions or aliases. @return the number of the newest version. */
+    /** Changes versions or aliases, and returns the newest version number. */
     public int changeVersions(final String what, final Function<AdminVersions, AdminReply> change) {
         final AdminReply reply = asking(what, () -> change.apply(client.versions()));
         final String why =
@@ -222,7 +216,7 @@ public class AdminSession implements AutoCloseable {
         return check(what, reply).version();
     }
 
-    /** The cell refuses this, too, but does not say what would be right. */
+    /** Rejects changes to a published version, with a clearer message than the cluster's. */
     private void checkNoVersion(final FunctionSettings wanted) {
         final FunctionVersions owner = ownerOf(wanted.tenant(), wanted.name());
         if (owner != null
@@ -240,14 +234,12 @@ public class AdminSession implements AutoCloseable {
         }
     }
 
-    /** One function with its counts; null: there is none of that name. */
+    /** Returns the function, or null if it does not exist. */
     public FunctionInfo findFunction(final String tenant, final String name) {
         return asking("describe function", () -> client.describeFunction(tenant, name));
     }
 
-    /**
-     * Says that a function is unknown. A name may have a '/', but more often a tenant was meant.
-     */
+    /** Returns the error for an unknown function, suggesting --tenant if its name has a '/'. */
     public static String noFunction(final String tenant, final String name) {
         final String text = "no function " + tenant + "/" + name;
         final int slash = name.indexOf('/');
@@ -258,7 +250,7 @@ public class AdminSession implements AutoCloseable {
                 .formatted(text, name.substring(slash + 1), name.substring(0, slash));
     }
 
-    /** One function with its counts. */
+    /** Returns the function, or throws if it does not exist. */
     public FunctionInfo describeFunction(final String tenant, final String name) {
         final FunctionInfo found = findFunction(tenant, name);
         if (found == null) {
@@ -270,17 +262,15 @@ public class AdminSession implements AutoCloseable {
         return found;
     }
 
-    /** Every function. */
     public List<FunctionInfo> listFunctions() {
         return asking("list functions", client::listFunctions);
     }
 
-    /** Every worker that the state holds. */
     public List<WorkerInfo> listWorkers() {
         return asking("list workers", client::listWorkers);
     }
 
-    /** Sets the concurrency limit of a tenant and leaves its other limits. */
+    /** Sets a tenant's concurrency limit and keeps its other limits. */
     public void setTenant(final String tenant, final int concurrencyLimit) {
         order("set tenant " + tenant, () -> client.setTenant(tenant, concurrencyLimit));
     }
@@ -296,7 +286,7 @@ public class AdminSession implements AutoCloseable {
                 () -> client.setTenant(tenant, concurrencyLimit, weight, maxQueued));
     }
 
-    /** The same with its quotas. */
+    /** Creates a tenant or sets its limits and quotas. */
     public void setTenant(
             final String tenant,
             final long concurrencyLimit,
@@ -308,42 +298,38 @@ public class AdminSession implements AutoCloseable {
                 () -> client.setTenant(tenant, concurrencyLimit, weight, maxQueued, quotas));
     }
 
-    /** Every tenant. */
     public List<TenantInfo> listTenants() {
         return asking("list tenants", client::listTenants);
     }
 
-    /** The policy in force. */
     public PolicyInfo policy() {
         return asking("get the policy", client::policy);
     }
 
-    /** Sets the policy. */
     public void setPolicy(final PolicySettings settings) {
         order("set the policy", () -> client.setPolicy(settings));
     }
 
-    /** Sets the longest payload, in bytes. */
+    /** Sets the maximum payload size in bytes. */
     public void setMaxPayload(final int length) {
         order("set the maximum payload size", () -> client.setMaxPayload(length));
     }
 
-    /** Sets the lease of workers. */
     public void setLease(final Duration lease) {
         order("set the lease", () -> client.setLease(lease));
     }
 
-    /** Sets when snapshots are taken and what of the log is kept. */
+    /** Sets when snapshots are taken and how much of the Raft log is kept. */
     public void setStorage(final StorageSettings settings) {
         order("set the policy", () -> client.setStorage(settings));
     }
 
-    /** Sets what the cell decides by from the next term on. */
+    /** Sets the feature level, which takes effect with the next leadership term. */
     public void setFeatureLevel(final int level) {
         order("set the feature level", () -> client.setFeatureLevel(level));
     }
 
-    /** Takes a worker out of use. @param deadline zero: what runs may finish. */
+    /** Drains a worker. A zero deadline lets running calls finish. */
     public void drainWorker(final String worker, final Duration deadline) {
         order("drain worker " + worker, () -> client.drainWorker(worker, deadline));
     }
@@ -360,47 +346,45 @@ public class AdminSession implements AutoCloseable {
         check(what, reply);
     }
 
-    /** Takes a drain back. */
     public void undrainWorker(final String worker) {
         order("undrain worker " + worker, () -> client.undrainWorker(worker));
     }
 
-    /** Takes a zone out of use. @param deadline zero: what runs may finish. */
+    /** Drains all workers of a zone. A zero deadline lets running calls finish. */
     public void evacuateZone(final int zone, final Duration deadline) {
         order("evacuate zone " + zone, () -> client.evacuateZone(zone, deadline));
     }
 
-    /** Takes an evacuation back. */
+    /** Ends the evacuation of a zone. */
     public void restoreZone(final int zone) {
         order("restore zone " + zone, () -> client.restoreZone(zone));
     }
 
-    /** Every open invocation. */
     public List<InvocationInfo> listInvocations() {
         return asking("list invocations", client::listInvocations);
     }
 
-    /** Every client that holds calls back. */
+    /** Lists the clients that queue calls locally, with the number of such calls. */
     public List<HeldCallsInfo> listHeldCalls() {
         return asking("list held calls", client::listHeldCalls);
     }
 
-    /** One open invocation; null: it has ended, or never was. */
+    /** Returns an open invocation, or null if it has finished or never existed. */
     public InvocationInfo describeInvocation(final long invocationId) {
         return asking("describe the invocation", () -> client.describeInvocation(invocationId));
     }
 
-    /** What the leader remembers of a call; null: nothing. */
+    /** Returns the leader's record of a call, or null if it has none. */
     public ExplainedCall explain(final CallId id) {
         return asking("explain the call", () -> client.explain().ofCall(id));
     }
 
-    /** The last calls and refusals of a function; null: there is none of that name. */
+    /** Returns a function's recent calls and rejections, or null if it does not exist. */
     public List<ExplainedCall> explain(final String tenant, final String name) {
         return asking("explain the function", () -> client.explain().ofFunction(tenant, name));
     }
 
-    /** Ends an open invocation. @return whether there was such a one. */
+    /** Cancels an invocation. Returns false if it is not open. */
     public boolean cancelInvocation(final long invocationId) {
         final String what = "cancel the invocation";
         final AdminReply reply = asking(what, () -> client.cancelInvocation(invocationId));
@@ -411,12 +395,10 @@ public class AdminSession implements AutoCloseable {
         return true;
     }
 
-    /** Who may do what. */
     public AdminKeys.Listing listKeys() {
         return asking("list keys", () -> client.keys().list());
     }
 
-    /** Changes who may do what. */
     public void changeKeys(final KeyOrder order) {
         asking(
                 "change keys",
@@ -426,24 +408,23 @@ public class AdminSession implements AutoCloseable {
                 });
     }
 
-    /** The counts of the state. */
     public CellStatus status() {
         return asking("get the status", client::status);
     }
 
-    /** Makes every node publish both digests at one log position. @return the leader's. */
+    /** Makes all nodes publish their state digests at one log position. Returns the leader's. */
     public DigestMarkInfo markDigest() {
         return asking("mark the digest", client::markDigest);
     }
 
-    /** The cell epoch and what speaks against it. */
+    /** Returns the cluster epoch and any evidence that the state has regressed. */
     public CellEpochInfo cellEpoch() {
         return asking("get the cluster epoch", client::cellEpoch);
     }
 
     /**
-     * Ends every id and token of the cell epoch in force. @return what is in force now, with the
-     * reason where it was refused.
+     * Raises the cluster epoch, which invalidates all IDs and tokens issued so far. Returns the
+     * resulting epoch, with a reason if the request was rejected.
      */
     public CellEpochInfo raiseCellEpoch(
             final int cellEpoch, final Duration settle, final boolean ignoreShown) {
@@ -458,8 +439,8 @@ public class AdminSession implements AutoCloseable {
     }
 
     /**
-     * Below feature level 2 the leader may be of version 0.1, and hand the content of code on to
-     * workers of that version, which would look for a class of that name.
+     * Removes the jar's digest from the code reference below feature level 2. A leader of release
+     * 0.1 would pass it on, and workers of that release would read it as part of the class name.
      */
     private FunctionSettings known(final FunctionSettings settings) {
         if (settings.kind() != SandboxKind.HANDLER
@@ -470,7 +451,7 @@ public class AdminSession implements AutoCloseable {
         return settings.with(s -> s.code = CodeContent.without(s.code));
     }
 
-    /** Has the cell do something that it may refuse. */
+    /** Sends a request and throws if the cluster rejects it. */
     private static AdminReply order(final String what, final Supplier<AdminReply> question) {
         return check(what, asking(what, question));
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts what is remembered of a call into words. */
+/** Turns the leader's record of a call into the text of {@code berth explain}. */
 public final class CallStory {
     private static final int LAST_ZONE = 63;
 
@@ -38,7 +38,7 @@ public final class CallStory {
                         : call.tenant() + "/" + call.functionName();
     }
 
-    /** Each question that the call raises, with its answer. */
+    /** Returns the explanation by heading, such as "why queued". */
     public Map<String, String> answers() {
         final Map<String, String> lines = new LinkedHashMap<>();
         lines.put(
@@ -97,7 +97,7 @@ public final class CallStory {
         return lines;
     }
 
-    /** The facts and the answers, for programs. */
+    /** Returns the call's data and its explanation as a JSON report. */
     public Map<String, Object> toMap() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("id", call.id().toString());
@@ -126,7 +126,6 @@ public final class CallStory {
         return call.arrivedAgoNs() - Math.max(0, Math.max(call.placedAgoNs(), call.endedAgoNs()));
     }
 
-    /** What became of it, in one line. */
     public String outcome() {
         final String when = waitedNs() == 0 ? "immediately" : "after " + duration(waitedNs());
         if (call.state() == InvocationState.QUEUED) {
@@ -179,7 +178,7 @@ public final class CallStory {
                 + (call.runNs() < 0 ? "" : " in " + duration(call.runNs()));
     }
 
-    /** Waits for CPU and for a start slot, unless {@link #obstacle} names them. */
+    /** Describes waits for CPU or a start slot that {@link #obstacle} does not mention. */
     private String otherWaits() {
         return Stream.of(RejectReason.NO_CPU, RejectReason.NO_START_SLOT)
                 .filter(cause -> cause != limit() && waitedNs(cause) > 0)
@@ -209,7 +208,7 @@ public final class CallStory {
                 : call.obstacle().cause();
     }
 
-    /** Why it was refused, or waited. */
+    /** Explains why the call was rejected or queued. */
     public String obstacle() {
         final ExplainedCall.Obstacle met = call.obstacle();
         final String prefix =

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Waits until workers that are drained hold nothing any more, and shows how far they are. */
+/** Waits until draining workers have no sandboxes left, and shows their progress. */
 public final class DrainWatch {
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofHours(24);
@@ -23,19 +23,17 @@ public final class DrainWatch {
     private int running;
     private int runningAtDeadline = -1;
 
-    /**
-     * @param progress where it shows how far they are.
-     */
     public DrainWatch(final AdminSession cell, final ProgressLine progress) {
         this.cell = cell;
         this.progress = progress;
     }
 
     /**
-     * Waits until the workers are empty or gone. @return what a report says of it.
+     * Waits until the workers are empty or gone, and returns a JSON report.
      *
-     * @param what names them, as in {@code worker w1}.
-     * @param deadline of the drain; zero: none. What it cut short fails the command.
+     * @param what names the workers in messages, as in {@code worker w1}.
+     * @param deadline the drain's deadline, or zero for none. Throws if calls still ran at that
+     *     time.
      */
     public Map<String, Object> await(
             final String what, final Predicate<WorkerInfo> workers, final Duration deadline) {
@@ -66,7 +64,7 @@ public final class DrainWatch {
         final boolean isLate = !deadline.isZero() && elapsed().compareTo(deadline) >= 0;
         final List<WorkerInfo> drained = cell.listWorkers().stream().filter(workers).toList();
         if (isLate && runningAtDeadline < 0) {
-            // What ran at the last look before: by now the cell may have stopped it.
+            // Use the previous poll's count: the cluster may have stopped those calls by now.
             runningAtDeadline = running;
         }
         sandboxes = drained.stream().mapToInt(WorkerInfo::sandboxes).sum();

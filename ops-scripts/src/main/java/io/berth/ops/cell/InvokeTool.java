@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
-/** Invokes one function once. */
+/** Invokes a function once. */
 public final class InvokeTool {
     private static final int SLOTS = 1;
     private static final Duration AFTER_DEADLINE = Duration.ofSeconds(5);
@@ -36,20 +36,20 @@ public final class InvokeTool {
         this.connectTimeout = connectTimeout;
     }
 
-    /** Calls ask for the end of their log. */
+    /** Requests the tail of the function's log with the result. */
     public InvokeTool withLogTail() {
         attributes = attributes.withLogTail(true);
         return this;
     }
 
-    /** Results are printed as they come; that of an answer is only the text of a function error. */
+    /** Prints the result as it arrives. {@link Answer#result} then holds only an error text. */
     public InvokeTool streamingTo(final PrintStream out) {
         streamTo = out;
         return this;
     }
 
     /**
-     * How the call ended. Times from the call, in microseconds; -1 where there was no placement.
+     * A call's outcome and timings in microseconds. {@code placedUs} is -1 if it was not placed.
      */
     public record Answer(
             ClientEnd end,
@@ -67,12 +67,11 @@ public final class InvokeTool {
             int version,
             String errorType,
             String logTail) {
-        /** Whether the function ran and returned. */
+        /** Returns whether the function ran without an error. */
         public boolean returned() {
             return end == ClientEnd.RAN && reason == EndReason.NONE;
         }
 
-        /** One line for people. */
         public String toText() {
             final String placed =
                     placedUs < 0
@@ -92,7 +91,7 @@ public final class InvokeTool {
                     runUs / 1e3);
         }
 
-        /** The JSON object; the result is in its length only. */
+        /** Returns the JSON report, which has the result's length but not its content. */
         public Map<String, Object> toMap() {
             final Map<String, Object> map = new LinkedHashMap<>();
             map.put("end", end.name());
@@ -122,7 +121,7 @@ public final class InvokeTool {
         }
     }
 
-    /** Connects, invokes, waits for the end. */
+    /** Connects, invokes the function and waits for the outcome. */
     public Answer invoke(
             final String tenant,
             final String name,
@@ -164,7 +163,7 @@ public final class InvokeTool {
         return listener.answer;
     }
 
-    /** Why a client has no session after the time to connect. */
+    /** Explains why the client has no session after the connect timeout. */
     public static String notReady(
             final InvokeClient client, final String ingress, final Duration connectTimeout) {
         if (!client.refusal().isEmpty()) {
@@ -202,11 +201,10 @@ public final class InvokeTool {
                 new String(outcome.attributes().logTail(), StandardCharsets.UTF_8));
     }
 
-    /** Hears of the one call. */
     private static final class Listener implements CallListener {
         private final String function;
 
-        /** Null: the result comes whole. */
+        /** The printer of a streamed result, or null if the result is not streamed. */
         private final StreamPrinter printer;
 
         private InvokeClient client;

@@ -19,9 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** What the state says, as objects for JSON reports: one key a field, with its unit. */
+/** Converts the cluster's responses into maps for JSON reports. Keys include their unit. */
 public final class Reports {
-    /** Stands below what is shown of runs under bookings. */
+    /** The footnote for output that shows how many bookings are running. */
     public static final String AS_LAST_TOLD =
             "a booking is a client's lease on a concurrency slot;"
                     + " it counts as running if its worker last reported it busy for at least half a"
@@ -33,7 +33,6 @@ public final class Reports {
 
     private Reports() {}
 
-    /** A function with its settings and counts. */
     public static Map<String, Object> of(final FunctionInfo function) {
         final FunctionSettings settings = function.settings();
         final Map<String, Object> map = new LinkedHashMap<>();
@@ -74,7 +73,7 @@ public final class Reports {
         return map;
     }
 
-    /** The cell epoch and what speaks against it; tokens as their epoch and number. */
+    /** Reports the cluster epoch, with each token formatted as {@code epoch/number}. */
     public static Map<String, Object> of(final CellEpochInfo epochs) {
         final Map<String, Object> map = fields(epochs);
         map.remove("reason");
@@ -87,14 +86,13 @@ public final class Reports {
         return (token >>> TOKEN_EPOCH_SHIFT) + "/" + (token & (1L << TOKEN_EPOCH_SHIFT) - 1);
     }
 
-    /** The reserved concurrency, null where none is reserved. */
+    /** Returns the reserved concurrency, or null if none is reserved. */
     public static Long reserved(final FunctionSettings settings) {
         return settings.reservedConcurrency() == FunctionSettings.NONE_RESERVED
                 ? null
                 : settings.reservedConcurrency();
     }
 
-    /** A worker. */
     public static Map<String, Object> of(final WorkerInfo worker) {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("name", worker.name());
@@ -119,7 +117,6 @@ public final class Reports {
         return map;
     }
 
-    /** A tenant. */
     public static Map<String, Object> of(final TenantInfo tenant) {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("name", tenant.name());
@@ -138,7 +135,6 @@ public final class Reports {
         return map;
     }
 
-    /** The policy in force. */
     public static Map<String, Object> of(final PolicyInfo policy) {
         final Map<String, Object> map = fields(policy.settings());
         map.put(
@@ -156,7 +152,6 @@ public final class Reports {
         return map;
     }
 
-    /** An open invocation. */
     public static Map<String, Object> of(final InvocationInfo invocation) {
         final boolean isPlaced =
                 invocation.state() == InvocationState.PLACED
@@ -187,7 +182,7 @@ public final class Reports {
         return map;
     }
 
-    /** Explains a cause of waiting that depends on load; null for other causes. */
+    /** Explains a queueing cause that depends on load. Returns null for other causes. */
     public static String meaning(final RejectReason cause) {
         return switch (cause) {
             case NO_CPU ->
@@ -198,7 +193,7 @@ public final class Reports {
         };
     }
 
-    /** What its worker last told of a booking: running, idle, or new while it has told nothing. */
+    /** Returns "running" or "idle" as the worker last reported, or "new" before any report. */
     public static String use(final InvocationInfo.Booking booking) {
         if (booking.lastRun() == 0) {
             return "new";
@@ -206,14 +201,12 @@ public final class Reports {
         return booking.running() ? "running" : "idle";
     }
 
-    /** Calls that a client holds back. */
     public static Map<String, Object> of(final HeldCallsInfo held) {
         final Map<String, Object> map = fields(held);
         map.replace("clientId", Long.toUnsignedString(held.clientId()));
         return map;
     }
 
-    /** The counts of the state. */
     public static Map<String, Object> of(final CellStatus status) {
         final Map<String, Object> map = fields(status);
         map.remove("term");
@@ -232,7 +225,7 @@ public final class Reports {
         return map;
     }
 
-    /** What a record says, by its own names, which stay; times in ms. */
+    /** Maps a record's component names, which must stay stable, to values. Converts ns to ms. */
     public static Map<String, Object> fields(final Record record) {
         final Map<String, Object> map = new LinkedHashMap<>();
         for (final Map.Entry<String, Object> field : Drafts.values(record).entrySet()) {
@@ -247,7 +240,6 @@ public final class Reports {
         return map;
     }
 
-    /** A digest as 16 hexadecimal digits. */
     public static String hex(final long digest) {
         return String.format("%016x", digest);
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 
-/** Prints a streamed result on a thread of its own: a full pipe must not stop the client's. */
+/** Prints a streamed result on a separate thread, so a full pipe cannot block the client. */
 final class StreamPrinter {
     private final PrintStream out;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
@@ -27,7 +27,7 @@ final class StreamPrinter {
         thread.execute(
                 () -> {
                     out.writeBytes(part);
-                    isBroken = out.checkError(); // which flushes
+                    isBroken = out.checkError(); // also flushes
                     unread.addAndGet(-length);
                     then.run();
                 });
@@ -41,12 +41,12 @@ final class StreamPrinter {
         return bytes;
     }
 
-    /** Whether nobody takes the output any more. */
+    /** Returns whether a write has failed, for example because the reader closed the pipe. */
     boolean isBroken() {
         return isBroken;
     }
 
-    /** Waits until all is printed. */
+    /** Waits until all parts are printed. */
     void finish() {
         CompletableFuture.runAsync(thread::shutdown, thread).join();
     }

@@ -1,2 +1,2 @@
-/** What the commands ask of a cell, and how its answers become reports. */
+/** Sends the commands' requests to a cluster and turns the responses into reports. */
 package io.berth.ops.cell;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** What the nodes say of the backups that they write by themselves, by node. */
+/** The status of each node's scheduled backups, by node ID. */
 record BackupStatus(Map<Integer, NodeStorage.Backups> nodes) {
     static BackupStatus of(final ClusterNodes cluster) {
         final Map<Integer, NodeStorage.Backups> nodes = new TreeMap<>();
@@ -25,7 +25,6 @@ record BackupStatus(Map<Integer, NodeStorage.Backups> nodes) {
         return new BackupStatus(nodes);
     }
 
-    /** One line for people. */
     String describe(final Instant now) {
         final long intervalS = most(NodeStorage.Backups::intervalS);
         final long newestS = most(NodeStorage.Backups::newestS);

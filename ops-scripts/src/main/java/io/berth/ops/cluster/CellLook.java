@@ -12,12 +12,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A cell at one moment, as the control services of its nodes tell it: that costs no session and no
- * entry of the log.
+ * A cluster's status at one moment, read from the nodes' control services. Reading it needs no
+ * session and writes no Raft log entry.
  *
- * @param leader null: none leads.
- * @param cell null: no leader has told.
- * @param problems of the nodes, a line each.
+ * @param leader the leader, or null if there is none.
+ * @param cell the leader's overview, or null if it is unavailable.
  */
 public record CellLook(
         Instant time,
@@ -25,10 +24,10 @@ public record CellLook(
         NodeView leader,
         CellOverview cell,
         List<String> problems) {
-    /** The nodes are asked a moment apart, in which a busy log grows. */
+    /** The tolerated follower lag. A busy log grows between the queries to different nodes. */
     private static final long LAG_BYTES = 8 << 20;
 
-    /** Asks all nodes; one that does not answer is a problem, and no failure. */
+    /** Queries all nodes. A node that does not respond is listed in {@link #problems}. */
     public static CellLook at(final RemoteCluster cluster) {
         final Map<Integer, CounterFile> counters = cluster.counters();
         final List<NodeView> nodes = new ArrayList<>();

@@ -24,9 +24,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Takes a backup into a directory of this machine. Of a running cell that is a new snapshot, which
- * the leader hands out. Of a stopped local cluster it is log and archive of the node that wrote
- * last.
+ * Writes a backup to a local directory. For a running cluster it downloads a new snapshot from the
+ * leader. For a stopped local cluster it copies the log and archive of the node that wrote last.
  */
 public final class ClusterBackup {
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(60);
@@ -44,7 +43,7 @@ public final class ClusterBackup {
         this.lines = lines;
     }
 
-    /** Takes a backup into a directory that is empty or not there. @return the report. */
+    /** Writes a backup to an empty or new directory, and returns the report. */
     public Map<String, Object> take(final Path to) {
         return take(to, target -> withAllCode(write(target), target), lines);
     }
@@ -55,7 +54,7 @@ public final class ClusterBackup {
         try {
             backup = StoredBackup.in(directory);
         } catch (final UserError notWhole) {
-            // With a manifest it is a backup that fails the check, and no wrong argument.
+            // If a manifest exists, the backup is damaged (exit code 1); the argument was right.
             if (BackupManifest.isIn(directory)
                     && !(notWhole.getCause() instanceof AccessDeniedException)) {
                 throw new CheckFailed(notWhole.getMessage(), notWhole);
@@ -80,7 +79,7 @@ public final class ClusterBackup {
                 true);
     }
 
-    /** One node may lack code that a majority has. A node that is asked over TCP sees to that. */
+    /** Adds code that only other local nodes have. A remote leader does this itself. */
     private BackupManifest withAllCode(final BackupManifest ofOne, final Path target)
             throws IOException {
         long added = 0;
@@ -157,7 +156,7 @@ public final class ClusterBackup {
         }
     }
 
-    /** Copies the data of a node that does not run. */
+    /** Copies the data of a stopped node. */
     static BackupManifest copy(
             final String cell, final int node, final int epoch, final Path data, final Path target)
             throws IOException {
@@ -184,7 +183,7 @@ public final class ClusterBackup {
         return manifest;
     }
 
-    /** The highest cell epoch that any node has seen in force, by the files beside its state. */
+    /** Returns the highest cluster epoch that any node has recorded in its epoch files. */
     static int highestEpoch(final LocalCluster cluster) throws IOException {
         int highest = 0;
         for (final LocalProcess node : cluster.nodes()) {

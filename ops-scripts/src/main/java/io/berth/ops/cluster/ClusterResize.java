@@ -43,10 +43,7 @@ public final class ClusterResize {
     private final int nodes;
     private final Consumer<String> lines;
 
-    /**
-     * @param nodes the number of nodes that the cluster is to have.
-     * @param lines takes a line for each step.
-     */
+    /** Prepares a resize to {@code nodes} nodes. {@code lines} receives progress messages. */
     public ClusterResize(
             final LocalCluster cluster, final int nodes, final Consumer<String> lines) {
         directory = cluster.directory();
@@ -55,7 +52,7 @@ public final class ClusterResize {
         this.lines = lines;
     }
 
-    /** Throws if a resize of the cluster in this directory was begun and not finished. */
+    /** Throws if the cluster in this directory has an unfinished resize. */
     public static void requireNone(final Path directory) {
         if (ClusterDescription.isIn(directory.resolve(TRANSFER))) {
             throw new UserError(
@@ -64,7 +61,7 @@ public final class ClusterResize {
         }
     }
 
-    /** Deletes what resizes have left in the directory of a cluster that is deleted. */
+    /** Deletes the files that resizes left behind. Called when the cluster is deleted. */
     public static void deleteRemains(final Path directory) {
         IoUtil.delete(directory.resolve(TRANSFER).toFile(), true);
         IoUtil.delete(directory.resolve(LOCK).toFile(), true);
@@ -104,7 +101,7 @@ public final class ClusterResize {
         return report;
     }
 
-    /** Returns the former number of nodes. */
+    /** Returns the previous number of nodes. */
     private int resize() throws IOException {
         final Path transferDir = directory.resolve(TRANSFER);
         final LocalCluster former = LocalCluster.open(directory).keyFile(keyFile);
@@ -149,7 +146,7 @@ public final class ClusterResize {
         return transfer.members().size();
     }
 
-    /** Stops a healthy cluster and stores the plan. Until then nothing has changed. */
+    /** Stops a healthy cluster and stores the plan. No state changes before the plan is stored. */
     private void plan(final LocalCluster former) throws IOException {
         for (int node = former.nodes().size(); node < nodes; node++) {
             if (!isRemovedNode(directory.resolve("node-" + node))) {
@@ -181,7 +178,7 @@ public final class ClusterResize {
         DurableFiles.sync(directory);
     }
 
-    /** Returns whether a directory holds only what an earlier resize did not get to delete. */
+    /** Returns whether the directory holds only leftovers of an earlier resize. */
     private static boolean isLeftOver(final Path transferDir) {
         final String[] others =
                 transferDir

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Puts a backup into the place of the state of all nodes of a stopped local cluster, and brings it
- * up under a cell epoch that was never used (rule 2). From its first entry on the restored state
- * issues nothing until the epoch is raised: each node is marked, and the one that leads tells the
- * log so. So it does no harm to stop between any two steps.
+ * Restores a backup on all nodes of a stopped local cluster, and starts it with an unused cluster
+ * epoch (rule 2). Each node is marked as restored, and the leader logs that mark first, so the
+ * state issues no IDs until the epoch is raised. It is therefore safe to stop between any two
+ * steps.
  */
 public final class ClusterRestore {
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(60);
@@ -32,8 +32,9 @@ public final class ClusterRestore {
     }
 
     /**
-     * Replaces the state of every node; the former one is kept beside it. Starts nothing. @return
-     * the least epoch that the state may be raised to.
+     * Replaces every node's state and keeps the previous state next to it. Starts nothing.
+     *
+     * @return the lowest epoch to which the restored state may be raised.
      */
     public int replace(final Path from) {
         final StoredBackup backup = StoredBackup.in(from);
@@ -57,10 +58,7 @@ public final class ClusterRestore {
         }
     }
 
-    /**
-     * Puts the files back as a loss of power may, with nobody told: the state goes on where the
-     * backup was taken. For drills.
-     */
+    /** Simulates a power loss for drills: resets all nodes to the backup, with no restore mark. */
     public void loseSince(final Path backup) {
         failIfANodeRuns();
         try {
@@ -82,7 +80,7 @@ public final class ClusterRestore {
         }
     }
 
-    /** Starts the nodes of a restored cluster and raises its epoch. @return the report. */
+    /** Starts the nodes of a restored cluster, raises its epoch and returns the report. */
     public Map<String, Object> raise(final int epoch, final Duration settle) {
         cluster.startNodes();
         final int leader = cluster.awaitLeader(LEADER_LIMIT);

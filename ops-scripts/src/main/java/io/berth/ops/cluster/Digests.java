@@ -7,18 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Compares the state of all nodes of a cell at one position of the log (rule 37). */
+/** Compares the state digests of all nodes at one Raft log position (rule 37). */
 public final class Digests {
-    /** What reports complain of where {@link #markAndCompare} did not hold. */
+    /** The message for reports when {@link #markAndCompare} returns false. */
     public static final String NOT_SHOWN_EQUAL = "not all nodes have shown equal digests in time";
 
     private Digests() {}
 
     /**
-     * Logs a mark and waits until every running node has published its digests at that position.
-     *
-     * @return whether all nodes that run have, in time, and every digest is the same. False when a
-     *     node does not run.
+     * Logs a digest mark and waits for the nodes to publish their digests at that position. Returns
+     * true only if all nodes are running and publish equal digests in time.
      */
     public static boolean markAndCompare(
             final AdminSession cell, final ClusterNodes cluster, final Duration limit) {
@@ -27,7 +25,7 @@ public final class Digests {
     }
 
     /**
-     * @return one line on what the nodes show; a node that shows nothing is no node that differs.
+     * Summarises the nodes' digests. A node that has published none does not count as differing.
      */
     static String describe(final List<NodeView> views) {
         final long newest =
@@ -76,10 +74,7 @@ public final class Digests {
                 && view.structuralDigest() == other.structuralDigest();
     }
 
-    /**
-     * The mark may have been asked for twice: what counts is a mark not older than the one that was
-     * answered.
-     */
+    /** Accepts any mark at or after the acknowledged one, because a retry may log a second mark. */
     static boolean allEqual(final List<NodeView> views, final DigestMarkInfo mark) {
         if (views.isEmpty()) {
             return false;

@@ -11,11 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Raises the cell epoch, and says what speaks for it (rule 2). */
+/** Raises the cluster epoch, and tells operators when that is needed (rule 2). */
 public final class EpochTool {
     /**
-     * What a run that no state knows of may last beside its function's time limit: a worker's lease
-     * (2.5 s by default), the interrupt of a run that does not end (2 s), and a second for clocks.
+     * How long an untracked run may outlast its function's timeout: a worker's lease (2.5 s by
+     * default), 2 s to interrupt the run, and 1 s for clock differences.
      */
     private static final Duration BESIDE_THE_LIMIT = Duration.ofMillis(5_500);
 
@@ -28,12 +28,12 @@ public final class EpochTool {
     }
 
     /**
-     * Raises the epoch and waits for the answer.
+     * Raises the epoch and waits for the response.
      *
-     * @param epoch 0: the next that was surely never used.
-     * @param settle no worker is let in for so long; null: until every run that the state does not
-     *     know of is over, by the longest time limit of a function.
-     * @param ignoreShown whether it may be at or below what peers have shown.
+     * @param epoch the new epoch, or 0 for the next one that is certain to be unused.
+     * @param settle how long to admit no workers; null derives it from the longest function
+     *     timeout.
+     * @param ignoreShown whether to allow an epoch at or below those that peers have reported.
      */
     public Map<String, Object> raise(
             final int epoch, final Duration settle, final boolean ignoreShown) {
@@ -90,9 +90,7 @@ public final class EpochTool {
     }
 
     /**
-     * What a person should do about it, in one line; null: nothing.
-     *
-     * @param epochs as {@link Reports#of(CellEpochInfo)} gives it.
+     * Returns advice for a report from {@link Reports#of(CellEpochInfo)}, or null if all is well.
      */
     static String advice(final Map<String, Object> epochs) {
         final long heldFor = ((Number) epochs.get("heldFor")).longValue();

@@ -3,7 +3,7 @@ package io.berth.ops.cluster;
 import io.berth.placement.state.FeatureLevel;
 import java.util.List;
 
-/** Says by which feature level a cell decides, and what stands against a newer one. */
+/** Reports a cluster's feature level and what prevents raising it. */
 public final class FeatureLevels {
     private final List<NodeView> nodes;
 
@@ -11,14 +11,12 @@ public final class FeatureLevels {
         this.nodes = nodes;
     }
 
-    /** What the cell decides by; -1: no node says. */
+    /** Returns the active feature level, or -1 if no node reports one. */
     long inForce() {
         return nodes.stream().mapToLong(NodeView::featureLevel).max().orElse(-1);
     }
 
-    /**
-     * @return why the cell cannot be raised to this level; null: it can.
-     */
+    /** Returns why the cluster cannot be raised to this level, or null if it can. */
     public String obstacle(final int level) {
         for (final NodeView node : nodes) {
             if (node.newestFeatureLevel() <= 0) {
@@ -33,7 +31,6 @@ public final class FeatureLevels {
         return null;
     }
 
-    /** One line for people. */
     public String describe() {
         final long inForce = inForce();
         if (inForce < 0) {
@@ -67,7 +64,6 @@ public final class FeatureLevels {
         return text + advice + blocked;
     }
 
-    /** When a level that was set comes into force. */
     private static String takesForce(final long level) {
         return ("level %s takes effect with the next leader, at the latest when all nodes have been restarted")
                 .formatted(level);

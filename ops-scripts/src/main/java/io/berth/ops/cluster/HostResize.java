@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Does the step of a resize that is due on the host of one stopped node, and names the next. */
+/** Performs the pending resize step on one stopped node, and prints the next step. */
 final class HostResize {
     private final NodeConfiguration node;
     private final int nodes;
@@ -19,7 +19,6 @@ final class HostResize {
         this.lines = lines;
     }
 
-    /** Returns the report. */
     Map<String, Object> step(final Path directory) throws IOException {
         final ResizeTransfer transfer = new ResizeTransfer(directory);
         final ResizeMember member =

@@ -11,10 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Deletes what no node of a cell can need any more: the log before the older of the two newest
- * snapshots, of the member that is furthest behind with them, and snapshots older than those two.
- * Nothing is deleted unless every node runs, leads or follows, and has two snapshots: a node whose
- * snapshots are older than the log of the others could never come back by itself.
+ * Deletes all but each node's two newest snapshots, and the Raft log before the oldest snapshot
+ * that any node keeps. Deletes nothing unless every node is leader or follower and has two
+ * snapshots: a node whose snapshots predate the other nodes' logs could not catch up by itself.
  */
 public final class LogPurge {
     private final ClusterNodes cluster;
@@ -24,21 +23,20 @@ public final class LogPurge {
     }
 
     /**
-     * What was deleted.
+     * The result of a purge, summed over all nodes.
      *
-     * @param position before which the log may be deleted; 0: nothing may be.
-     * @param segments files of the log that went, of all nodes.
-     * @param snapshots recordings of snapshots that went, of all nodes.
-     * @param reason why nothing was deleted, empty: something could be.
+     * @param position the log position up to which deletion was allowed, or 0 if it was not.
+     * @param segments the number of log segment files deleted.
+     * @param snapshots the number of snapshot recordings deleted.
+     * @param reason why the purge was skipped, or empty if it ran.
      */
     public record Purged(long position, long segments, long snapshots, String reason) {
-        /** What two purges deleted together; the later one says how far. */
+        /** Adds the counts of an earlier purge to this result. */
         public Purged after(final Purged earlier) {
             return new Purged(
                     position, segments + earlier.segments, snapshots + earlier.snapshots, reason);
         }
 
-        /** For people. */
         public String toText() {
             return reason.isEmpty()
                     ? "purged the log up to position "
@@ -51,7 +49,6 @@ public final class LogPurge {
                     : "nothing purged: " + reason;
         }
 
-        /** The JSON object. */
         public Map<String, Object> toMap() {
             final Map<String, Object> map = new LinkedHashMap<>();
             map.put("purgedToPosition", position);
@@ -62,10 +59,7 @@ public final class LogPurge {
         }
     }
 
-    /**
-     * Purges. @param limit how long nodes may take to have the newest snapshot of the leader on
-     * record.
-     */
+    /** Purges, after waiting up to {@code limit} for all nodes to record the newest snapshot. */
     public Purged purge(final Duration limit) {
         final List<NodeView> views = cluster.views();
         for (final NodeView view : views) {
@@ -79,7 +73,7 @@ public final class LogPurge {
             final List<Long> snapshots = snapshots(node);
             if (snapshots.size() < NodeLog.KEPT_SNAPSHOTS) {
                 return nothing(
-                        "node %s has %s snapshots, %s are kept"
+                        "node %s has %s snapshots, but a purge needs %s"
                                 .formatted(node, snapshots.size(), NodeLog.KEPT_SNAPSHOTS));
             }
             position = Math.min(position, snapshots.get(NodeLog.KEPT_SNAPSHOTS - 1));

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * The files of a stopped node that make up its state: the log of its consensus module, the archive
- * and the code of functions, without marks and links that say that somebody works in them.
+ * Copies and moves a stopped node's state: the consensus module's files, the archive and function
+ * code. Mark, lock and link files of the node's process are skipped.
  */
 public final class NodeFiles {
     private static final List<String> PARTS = List.of("cluster", "archive");
@@ -34,13 +34,13 @@ public final class NodeFiles {
         return node.directory().resolve("data");
     }
 
-    /** Whether there is a log and an archive. */
+    /** Returns whether the directory holds a recording log and an archive. */
     static boolean areIn(final Path directory) {
         return PARTS.stream().allMatch(part -> Files.isDirectory(directory.resolve(part)))
                 && Files.isRegularFile(directory.resolve("cluster").resolve("recording.log"));
     }
 
-    /** Copies all into a directory that has no state. @return bytes copied. */
+    /** Copies the state into a directory that has none, and returns the bytes copied. */
     static long copy(final Path from, final Path to) throws IOException {
         long bytes = 0;
         for (final String part : PARTS) {
@@ -54,11 +54,7 @@ public final class NodeFiles {
         return bytes;
     }
 
-    /**
-     * Copies the code that a directory lacks.
-     *
-     * @return bytes copied.
-     */
+    /** Copies the code files that the target lacks, and returns the bytes copied. */
     static long addCode(final Path from, final Path to) throws IOException {
         long bytes = 0;
         for (final Path file : CodeStore.filesOf(from)) {
@@ -71,7 +67,7 @@ public final class NodeFiles {
         return bytes;
     }
 
-    /** Of all together. */
+    /** Returns the total size of the state, including code. */
     static long bytes(final Path directory) throws IOException {
         long bytes =
                 CodeStore.filesOf(directory).stream()
@@ -88,16 +84,14 @@ public final class NodeFiles {
         return bytes;
     }
 
-    /** Whether {@link #putAside} would move or delete the files of a directory. */
+    /** Returns whether {@link #putAside} would move or delete the directory's files. */
     static boolean isReplaced(final Path data, final Path directory) {
         return directory.equals(data)
                 || directory.startsWith(data.resolve(REPLACED))
                 || WITH_CODE.stream().anyMatch(part -> directory.startsWith(data.resolve(part)));
     }
 
-    /**
-     * Gives a node's files to the owner of its directory: root restores what a service will use.
-     */
+    /** Gives a node's files to the data directory's owner, as root may have restored them. */
     static void giveToOwner(final Path data) throws IOException {
         final PosixFileAttributes wanted = Files.readAttributes(data, PosixFileAttributes.class);
         for (final Path directory :
@@ -120,7 +114,7 @@ public final class NodeFiles {
         }
     }
 
-    /** Settings, keys or lost+found may lie beside what a node writes. */
+    /** Matches only files that a node writes, and not settings, keys or lost+found. */
     private static boolean isOwnKind(final Path file) {
         final String name = file.getFileName().toString();
         return CodeKey.isFileName(name)
@@ -129,8 +123,9 @@ public final class NodeFiles {
     }
 
     /**
-     * Makes room for a copy. The files that the node ran on last are put aside, so that a mistake
-     * can be undone; a copy that it never ran on is deleted.
+     * Clears the way for a restored copy. State that the node has run on moves to {@code
+     * replaced/}, so a mistake can be undone. An earlier copy that the node never ran on is
+     * deleted.
      */
     static void putAside(final Path data) throws IOException {
         final Path aside = data.resolve(REPLACED);
@@ -152,7 +147,7 @@ public final class NodeFiles {
         Files.createFile(makeForOwner(cluster).resolve(COPY_MARK));
     }
 
-    /** Aeron leaves a mark of its own wherever a node has started. */
+    /** Detects a copy that no node has started on: Aeron would have left a mark file. */
     private static boolean isUnusedCopy(final Path cluster) throws IOException {
         if (!Files.exists(cluster.resolve(COPY_MARK))) {
             return false;
@@ -163,7 +158,7 @@ public final class NodeFiles {
         }
     }
 
-    /** The state holds the secrets by which clients resume. */
+    /** Creates a private directory, because the state holds the clients' resume secrets. */
     private static Path makeForOwner(final Path directory) throws IOException {
         return Files.createDirectories(
                 directory,

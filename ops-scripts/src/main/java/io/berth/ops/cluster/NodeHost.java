@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recovery on the host of one node, which is known by its settings file. Each step changes this
- * host alone, and names the next.
+ * Runs recovery steps for the node that a settings file describes. Each step changes only this host
+ * and prints the next step.
  */
 public final class NodeHost {
     private static final Pattern SEEN =
@@ -50,12 +50,12 @@ public final class NodeHost {
         }
     }
 
-    /** Which node of which cell it is. */
+    /** Returns the cluster's addresses, the node's ID and its directory, for messages. */
     public String name() {
         return "%s, node %d in %s".formatted(node.ingress(), node.nodeId(), node.nodeDir());
     }
 
-    /** Copies log and archive of the stopped node. @return the report. */
+    /** Copies the stopped node's log and archive, and returns the report. */
     public Map<String, Object> backup(final Path to) {
         return whileStopped(
                 () ->
@@ -71,7 +71,7 @@ public final class NodeHost {
                                 lines));
     }
 
-    /** Puts a backup into the place of the stopped node's state. @return the report. */
+    /** Replaces the stopped node's state with a backup, and returns the report. */
     public Map<String, Object> restore(final Path from) {
         final StoredBackup backup = StoredBackup.in(from);
         backup.verify(lines);
@@ -97,12 +97,10 @@ public final class NodeHost {
     }
 
     /**
-     * Has the stopped node leave an entry out, once a majority is known to have stopped at it in
-     * one state (rule 32). What is known so far goes from host to host in the command that is
-     * named.
+     * Configures the stopped node to skip a log entry, once a majority is known to have stopped at
+     * that entry with the same state (rule 32). The printed command carries the evidence onward.
      *
-     * @param seen as the host before has named it; null on the first.
-     * @return the report.
+     * @param seen the evidence that the previous host printed, or null on the first host.
      */
     public Map<String, Object> skip(final long position, final String seen) {
         return whileStopped(
@@ -148,7 +146,7 @@ public final class NodeHost {
                 });
     }
 
-    /** Adds this node's word to that of those before; {@code stopped} gets all who gave theirs. */
+    /** Checks this node's failure against {@code seen}; adds all such nodes to {@code stopped}. */
     private EntrySkip agreed(
             final long position,
             final String seen,
@@ -186,7 +184,7 @@ public final class NodeHost {
         return EntrySkip.at(position, digest);
     }
 
-    /** Does the step of a resize that is due on this host. Returns the report. */
+    /** Performs this host's pending resize step and returns the report. */
     public Map<String, Object> resize(final int nodes, final Path transfer) {
         return whileStopped(() -> new HostResize(node, nodes, lines).step(transfer));
     }
@@ -229,7 +227,7 @@ public final class NodeHost {
         return ids.map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    /** As a shell takes it for one word. */
+    /** Quotes the text as one shell word. */
     private static String quoted(final Object word) {
         final String text = word.toString();
         return text.matches("[\\w/.,:=@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -7,26 +7,18 @@ import io.berth.ops.local.CounterFile;
 import io.berth.placement.state.FeatureLevel;
 
 /**
- * What the counters of one node say about it; {@code -1} where a counter is not there (yet).
+ * A node's status, read from its counters. A missing counter gives -1, or 0 for a digest.
  *
- * @param node index of the node.
- * @param running whether its process lives.
- * @param role LEADER, FOLLOWER, CANDIDATE, or ELECTION while no role is settled, FETCHING while it
- *     has no data yet and takes no part, DOWN when it does not run.
- * @param term leadership term id.
- * @param commitPosition committed log position in bytes.
- * @param digestPosition log position of the last DigestMark in bytes.
- * @param digestEntries entries applied at that position.
- * @param rollingDigest rolling digest there.
- * @param structuralDigest structural digest there.
- * @param undecodable entries that did not decode.
- * @param internalErrors internal errors counted.
- * @param diskFree bytes that it may still write to its disk.
- * @param diskLevel 0: the disk has room, 1: an operator should make some, 2: clients hold new calls
- *     back.
- * @param featureLevel what the cell decides by; 1 for a node whose version has no such counter.
- * @param nextFeatureLevel what it is to decide by from the next term on.
- * @param newestFeatureLevel what the node could decide by.
+ * @param role LEADER, FOLLOWER, CANDIDATE, ELECTION, STARTING, DOWN, or FETCHING while the node has
+ *     no data and does not vote.
+ * @param digestPosition the log position of the last DigestMark, to which the digests refer.
+ * @param digestEntries the number of entries applied at that position.
+ * @param undecodable the number of log entries that could not be decoded.
+ * @param diskFree the free disk space in bytes.
+ * @param diskLevel 0 if the disk has space, 1 if it is low, 2 if clients hold back new calls.
+ * @param featureLevel the active feature level; 1 if the node's release has no such counter.
+ * @param nextFeatureLevel the level that takes effect with the next term.
+ * @param newestFeatureLevel the highest level that the node supports.
  */
 public record NodeView(
         int node,
@@ -45,7 +37,6 @@ public record NodeView(
         long featureLevel,
         long nextFeatureLevel,
         long newestFeatureLevel) {
-    /** Role of the node that leads. */
     public static final String LEADER = "LEADER";
 
     private static final String[] ROLES = {"FOLLOWER", "CANDIDATE", LEADER};
@@ -70,22 +61,22 @@ public record NodeView(
                 featureLevel(counters, "berth-newest-feature-level"));
     }
 
-    /** Whether this node leads, with its election over. */
+    /** Returns whether the node is the leader and has completed its election. */
     public boolean isLeader() {
         return LEADER.equals(role);
     }
 
-    /** Whether it runs with log and archive of its own. */
+    /** Returns whether the node is running and has its own log and archive. */
     boolean hasData() {
         return running && commitPosition >= 0;
     }
 
-    /** Whether this node leads or follows. */
+    /** Returns whether the node is a leader or a follower. */
     public boolean isSettled() {
         return isLeader() || "FOLLOWER".equals(role);
     }
 
-    /** Version 0.1 has the other counters of the service, but none of these. */
+    /** Assumes level 1 for release 0.1, which has the service counters but no level counters. */
     private static long featureLevel(final CounterFile counters, final String label) {
         return counters.labelled(label)
                 .orElse(

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes properties files that people read and change: in order, without escapes that a person
- * would not write. Lines that need no other value stay as they are.
+ * Reads and writes properties files that people also edit. It keeps the order, uses minimal
+ * escaping and leaves unchanged lines as they are.
  */
 public final class PropertiesFile {
     private PropertiesFile() {}
 
-    /** What a file has; nothing where there is none. */
+    /** Returns the file's properties, or an empty map if the file does not exist. */
     public static Map<String, String> read(final Path file) throws IOException {
         return new TreeMap<>(
                 Files.isRegularFile(file)
@@ -28,14 +28,14 @@ public final class PropertiesFile {
                         : Map.of());
     }
 
-    /** Makes a file anew. */
+    /** Creates or overwrites the file. */
     public static void write(final Path file, final Map<String, String> properties)
             throws IOException {
         DurableFiles.createDirectories(file.getParent());
         DurableFiles.write(file, properties.entrySet().stream().map(PropertiesFile::line).toList());
     }
 
-    /** Has a file say these values, beside all else that it says. */
+    /** Sets these properties in the file and keeps all other lines. */
     public static void update(final Path file, final Map<String, String> properties)
             throws IOException {
         final Map<String, String> stored = read(file);

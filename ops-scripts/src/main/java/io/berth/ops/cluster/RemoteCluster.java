@@ -31,8 +31,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The nodes of a cell by address: each is asked through its control service, and one that does not
- * answer counts as down. Not thread safe.
+ * Reaches a cluster's nodes over TCP, through their control services. A node that does not respond
+ * counts as down. Not thread safe.
  */
 public final class RemoteCluster implements ClusterNodes {
     private static final Duration INTERVAL = Duration.ofMillis(100);
@@ -46,9 +46,9 @@ public final class RemoteCluster implements ClusterNodes {
     }
 
     /**
-     * Learns all members from those that answer, so one address is enough.
+     * Discovers all members from any node that responds, so one address is enough.
      *
-     * @throws CheckFailed when none does in time, or the key is refused.
+     * @throws CheckFailed if no node responds in time, or the key is rejected.
      */
     public static RemoteCluster connect(final ClusterHandle handle, final Duration limit) {
         final Identity identity;
@@ -96,7 +96,7 @@ public final class RemoteCluster implements ClusterNodes {
             final NodeReport report = reports.get(i).get();
             final Map<Integer, String> members = addresses(report.ingress());
             first = first == null ? members : first;
-            // While a host is replaced, the nodes of one cell differ in its address.
+            // Lists need only overlap: while a host is replaced, nodes disagree on its address.
             if (Collections.disjoint(first.values(), members.values())) {
                 throw new UserError(
                         "these addresses belong to two different clusters: "
@@ -119,7 +119,7 @@ public final class RemoteCluster implements ClusterNodes {
         return addresses;
     }
 
-    /** So that silent hosts cost one time-out together. */
+    /** Runs the queries in parallel, so that unreachable hosts cost only one timeout in total. */
     private static <T, R> List<R> atOnce(final List<T> all, final Function<T, R> ask) {
         final List<CompletableFuture<R>> answers =
                 all.stream()
@@ -220,7 +220,7 @@ public final class RemoteCluster implements ClusterNodes {
         return Await.until(limit, INTERVAL, condition);
     }
 
-    /** Of all nodes, by their ids. */
+    /** Returns every node's counters, by node ID. */
     Map<Integer, CounterFile> counters() {
         final Map<Integer, CounterFile> all = new TreeMap<>();
         atOnce(ids(), id -> Map.of(id, counters(id))).forEach(all::putAll);

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** One node of a {@link RemoteCluster}, and why it did not answer. One thread at a time. */
+/** One node of a {@link RemoteCluster}, with its last connection failure. Not thread safe. */
 final class RemoteNode {
-    /** A dead host costs a time-out at each look: it is left alone for so long after a slow one. */
+    /** How long to skip a node after a slow failure, so that not every poll waits for a timeout. */
     private static final long REST_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
@@ -29,12 +29,12 @@ final class RemoteNode {
         return client;
     }
 
-    /** Empty where it does not answer, or was told to end. */
+    /** Returns the node's report, or empty if it does not respond or is about to restart. */
     Optional<NodeReport> report() {
         return ask().filter(report -> !isEnding(report));
     }
 
-    /** Has it restart; what it says until then does not count. */
+    /** Asks the node to restart. Reports from its current instance are ignored from now on. */
     RestartMode restart() throws IOException {
         final long run = client.report().run();
         final RestartMode mode = client.restart(run);
@@ -50,7 +50,7 @@ final class RemoteNode {
         return ControlException.is(failure, ControlException.REFUSED);
     }
 
-    /** Of the last look that had no answer. */
+    /** Describes the last failed query. */
     String problem() {
         return failure == null
                 ? "restarts"

@@ -21,14 +21,14 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The two steps of a resize on the data of one stopped node. Both can be repeated.
+ * Performs the two idempotent steps of a resize on the data of one stopped node.
  *
- * <p>First every former member is locked and adds its state to a {@link ResizeTransfer}. Only then
- * does each new member get the greatest log and lose its lock. No node can therefore vote under the
- * old member list once any can vote under the new one. A removed node stays locked.
+ * <p>First, every old member is locked and adds its state to a {@link ResizeTransfer}. Only then
+ * does each new member receive the most up-to-date log and get unlocked. So no node can vote under
+ * the old member list once any can vote under the new one. A removed node stays locked.
  */
 final class ResizeMember {
-    /** The lock is renamed to this, so one atomic step unlocks the node and notes the resize. */
+    /** The lock file's final name. One atomic rename unlocks the node and records the resize. */
     private static final String FINISHED = "resized";
 
     private static final String TOKEN = "token";
@@ -41,7 +41,7 @@ final class ResizeMember {
     private final int nodes;
 
     /**
-     * @param configured the ids of the members in the node's settings.
+     * @param configured the member IDs in the node's settings.
      * @param nodes the number of nodes after the resize.
      */
     ResizeMember(final Path data, final int node, final List<Integer> configured, final int nodes) {
@@ -51,14 +51,14 @@ final class ResizeMember {
         this.nodes = nodes;
     }
 
-    /** Returns whether the node has got the new state from this transfer. It may have run since. */
+    /** Returns whether this transfer was installed on the node, which may have run since. */
     boolean isFinished(final ResizeTransfer transfer) throws IOException {
         return !isLocked() && transfer.knows(read(FINISHED).get(TOKEN));
     }
 
     /**
-     * Returns where the log ends, or says why the node cannot be locked. A damaged log counts as
-     * none, so it is never copied to the others. Changes nothing.
+     * Returns where the log ends, or throws if the log cannot be used. A damaged log counts as
+     * empty, so it is never copied to other nodes. Changes nothing.
      */
     LogEnd logEnd() {
         try {
@@ -99,7 +99,7 @@ final class ResizeMember {
         transfer.requireSameResize(members, nodes);
         final LogEnd end = logEnd();
         final int restoredEpoch = EpochFiles.restored(data);
-        // A node must not be locked for a directory that cannot take its state.
+        // Check that the transfer directory is writable before locking the node.
         Files.createDirectories(transfer.directory());
         Files.delete(Files.createTempFile(transfer.directory(), "probe", ""));
         final String token = lock.getOrDefault(TOKEN, UUID.randomUUID().toString());
@@ -107,7 +107,7 @@ final class ResizeMember {
         transfer.add(new Part(node, members, nodes, token, end, restoredEpoch), data);
     }
 
-    /** Throws unless the state of a complete transfer may replace what the node has. */
+    /** Throws unless a complete transfer may replace this node's state. */
     void requirePartOf(final ResizeTransfer transfer) throws IOException {
         transfer.requireSameResize(transfer.members(), nodes);
         if (transfer.knows(read(Membership.RESIZE_LOCK).get(TOKEN))) {

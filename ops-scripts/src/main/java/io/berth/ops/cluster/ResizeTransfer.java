@@ -30,7 +30,7 @@ import org.agrona.IoUtil;
  * subdirectory that never changes afterwards, so copies of the directory can be merged.
  */
 final class ResizeTransfer {
-    /** Small files beside a node's state that a new member needs as well. */
+    /** Small files next to a node's state that a new member also needs. */
     static final List<String> SIDE_FILES = List.of("known.keys", "sources-checked");
 
     private static final String MANIFEST = "member.properties";
@@ -40,11 +40,11 @@ final class ResizeTransfer {
     private final List<Part> parts = new ArrayList<>();
 
     /**
-     * What one former member has added.
+     * One old member's contribution to the transfer.
      *
-     * @param members the ids of all former members.
+     * @param members the IDs of all old members.
      * @param nodes the number of nodes after the resize.
-     * @param token identifies the lock on the member, so that a transfer is used only once.
+     * @param token identifies the member's lock, so that a transfer is used only once.
      * @param restoredEpoch see {@link EpochFiles#restored}.
      */
     record Part(
@@ -82,7 +82,7 @@ final class ResizeTransfer {
         return parts.stream().filter(part -> part.node() == node).findFirst();
     }
 
-    /** Returns the ids of the former members; the list is empty until one has added its part. */
+    /** Returns the IDs of the old members, or an empty list until the first part is added. */
     List<Integer> members() {
         return parts.isEmpty() ? List.of() : parts.get(0).members();
     }
@@ -92,7 +92,7 @@ final class ResizeTransfer {
         return members().stream().filter(node -> partOf(node).isEmpty()).toList();
     }
 
-    /** Returns whether every former member is locked, so that the old cluster decides nothing. */
+    /** Returns whether every old member is locked, so that the old cluster can commit nothing. */
     boolean isComplete() {
         return !parts.isEmpty() && missing().isEmpty();
     }
@@ -106,11 +106,11 @@ final class ResizeTransfer {
         }
     }
 
-    /** Adds a member's log if it is the greatest so far, and the code that is not here yet. */
+    /** Adds a member's log if it is the most up to date so far, and any missing code files. */
     void add(final Part part, final Path data) throws IOException {
         final Path draft = directory.resolve("draft-" + part.node());
         IoUtil.delete(draft.toFile(), false);
-        // The state holds environments and the secrets by which clients resume.
+        // Keep it private: the state holds environment variables and clients' resume secrets.
         Files.createDirectories(
                 draft,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -127,7 +127,7 @@ final class ResizeTransfer {
         }
         for (final Path file : CodeStore.filesOf(draft)) {
             if (!CodeKey.isIntact(file)) {
-                // Another member then adds its copy.
+                // Drop the damaged file, so that another member adds its copy.
                 Files.delete(file);
             }
         }
@@ -147,7 +147,7 @@ final class ResizeTransfer {
         parts.add(part);
     }
 
-    /** Code is stored on a majority, so the member with the greatest log may lack some of it. */
+    /** Adds code that the transfer lacks. Only a majority of the nodes stores each code file. */
     private void addMissingCode(final Path data, final Path draft) throws IOException {
         for (final Path file : CodeStore.filesOf(data)) {
             final Path name = data.relativize(file);
@@ -158,7 +158,7 @@ final class ResizeTransfer {
         }
     }
 
-    /** Returns the part that holds every committed entry. Only a majority is sure to have one. */
+    /** Returns the part with the most up-to-date log. Needs intact logs from a majority. */
     Part greatest() {
         final long sound = parts.stream().filter(part -> !part.end().equals(LogEnd.NONE)).count();
         if (2 * sound <= members().size()) {
@@ -187,7 +187,7 @@ final class ResizeTransfer {
         }
     }
 
-    /** Returns a token that only this resize has, for the members that it adds. */
+    /** Returns a token unique to this resize, which locks members during installation. */
     String jointToken() {
         return parts.stream().map(Part::token).sorted().collect(Collectors.joining("+"));
     }

@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Restarts every node of a running cell, one after the other, followers first and the leader last,
- * without a failed invocation: each is ended, started again, and has caught up, with the same state
- * as all others, before the next one is touched. Nothing is touched while a member is missing.
+ * Restarts the nodes one at a time, followers first, without failing any invocation. Each node must
+ * catch up and match the other nodes' digests before the next is stopped. No node is restarted
+ * while a member is missing.
  */
 public final class RollingRestart {
     private final ClusterNodes cluster;
@@ -24,17 +24,15 @@ public final class RollingRestart {
     private final Consumer<String> progress;
 
     /**
-     * How long each step of each node may take.
+     * The timeouts for restarting one node.
      *
-     * @param stop from SIGTERM to its end; a node that takes longer is ended with SIGKILL.
-     * @param catchUp from its start until it leads or follows with all of the log.
-     * @param digests from there until all nodes have published the same digests.
+     * @param stop the time to exit after SIGTERM; a local node is then killed.
+     * @param catchUp the time from the start until the node is leader or follower with the full
+     *     log.
+     * @param digests the further time until all nodes have published equal digests.
      */
     public record Limits(Duration stop, Duration catchUp, Duration digests) {}
 
-    /**
-     * @param progress hears each step as a line.
-     */
     public RollingRestart(
             final ClusterNodes cluster, final Limits limits, final Consumer<String> progress) {
         this.cluster = cluster;
@@ -43,8 +41,9 @@ public final class RollingRestart {
     }
 
     /**
-     * Restarts all nodes. @return what was done, as {@code nodes:[{node, role, stopMs, catchUpMs}]}
-     * and {@code totalMs}. @throws UserError when a member is missing: nothing was touched.
+     * Restarts all nodes and returns a report with the timings.
+     *
+     * @throws UserError if a member is missing at the start; nothing is restarted then.
      */
     public Map<String, Object> run() {
         final long startNs = System.nanoTime();
@@ -65,7 +64,7 @@ public final class RollingRestart {
         return report;
     }
 
-    /** The leader only when it is the last one: leadership may have moved meanwhile. */
+    /** Picks the next node, the leader last. Looks up the leader each time, as it may change. */
     private int next(final List<Integer> left) {
         final int leader = cluster.awaitLeader(limits.catchUp());
         return left.stream().filter(node -> node != leader).findFirst().orElse(leader);
@@ -125,7 +124,7 @@ public final class RollingRestart {
     }
 
     private void failWhenIncomplete() {
-        // A node that has just joined may take a moment until its counters say so.
+        // The counters of a node that has just rejoined may lag for a moment.
         cluster.await(limits.catchUp(), () -> missing().isEmpty());
         final String missing = missing();
         if (!missing.isEmpty()) {
@@ -133,7 +132,7 @@ public final class RollingRestart {
         }
     }
 
-    /** What is missing of the cluster, empty: nothing. */
+    /** Describes a missing node or leader, or returns an empty string if none is missing. */
     private String missing() {
         final OptionalInt leader = cluster.leader();
         for (final NodeView view : cluster.views()) {

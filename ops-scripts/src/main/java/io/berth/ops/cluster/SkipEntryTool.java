@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Has all nodes of a stopped local cluster leave one entry of the log out (rule 32), and compares
- * what they have before and after it.
+ * Makes all nodes of a stopped local cluster skip one Raft log entry (rule 32), and compares their
+ * state digests before and after that entry.
  */
 public final class SkipEntryTool {
     private static final String PROPERTIES = "node.properties";
@@ -39,14 +39,11 @@ public final class SkipEntryTool {
     }
 
     /**
-     * Gives every node the property, starts the cluster, compares the digests of all nodes before
-     * and after the entry, and takes a snapshot, after which the property is not needed any more.
+     * Sets the skip property on every node, starts the cluster and compares the digests. It then
+     * takes a snapshot, which makes the property unnecessary. {@code limit} applies to each step.
      *
-     * @param position as the nodes name it.
-     * @param limit for each step.
-     * @return the report.
-     * @throws UserError when a node runs, or the nodes have not stopped at that entry.
-     * @throws CheckFailed when the nodes differ, or it does not come to pass in time.
+     * @throws UserError if a node is running, or the nodes did not stop at that entry.
+     * @throws CheckFailed if the digests differ or a step times out.
      */
     public Map<String, Object> skip(
             final long position, final Duration limit, final Consumer<String> lines) {
@@ -78,7 +75,7 @@ public final class SkipEntryTool {
         return report(failed, views, leader);
     }
 
-    /** What the nodes say of where they stopped. */
+    /** Returns the entry at which the nodes stopped. Throws unless a majority agrees on it. */
     private FailedEntry agreed(final long position) {
         cluster.nodes().stream()
                 .filter(LocalProcess::isRunning)
@@ -128,10 +125,7 @@ public final class SkipEntryTool {
         return new FailedEntryFile(node.directory().resolve("data"));
     }
 
-    /**
-     * Has one node leave an entry out from its next start on, beside those that it leaves out
-     * already.
-     */
+    /** Adds an entry to those that the node skips from its next start. */
     public static void addProperty(final LocalProcess node, final EntrySkip skip) {
         addProperty(node.directory().resolve(PROPERTIES), skip);
     }
@@ -174,7 +168,7 @@ public final class SkipEntryTool {
                 .toList();
     }
 
-    /** Asks again where leadership changes under the request. */
+    /** Takes a snapshot, and retries if the leader changes during the request. */
     private void takeSnapshot(final Duration limit, final Consumer<String> lines) {
         final SnapshotTool tool = new SnapshotTool(cluster);
         final CheckFailed[] failure = new CheckFailed[1];
@@ -201,7 +195,7 @@ public final class SkipEntryTool {
                 failedEntry(node).remove();
             }
         } catch (final IOException ex) {
-            throw new UserError("cannot remove what a node kept: " + Errors.reason(ex), ex);
+            throw new UserError("cannot delete a failed-entry file: " + Errors.reason(ex), ex);
         }
     }
 

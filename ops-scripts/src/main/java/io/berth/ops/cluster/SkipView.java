@@ -4,12 +4,9 @@ import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalProcess;
 
 /**
- * What the counters of a node say about the newest entry that it left out (rule 32).
+ * The last log entry that a node skipped (rule 32), with the rolling digests around it.
  *
- * @param node index of the node.
- * @param position where the entry ends in the log, in bytes; 0: none since the node started.
- * @param digestBefore rolling digest before the entry.
- * @param digestAfter rolling digest after it.
+ * @param position the entry's end position, or 0 if the node has skipped none since it started.
  */
 record SkipView(int node, long position, long digestBefore, long digestAfter) {
     static SkipView read(final int node, final LocalProcess process) {

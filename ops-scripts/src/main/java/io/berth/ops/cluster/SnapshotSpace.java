@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Whether the disks of a cell have room for another snapshot. Every node writes one, and a node
- * that runs out of space while it does ends.
- */
+/** Checks that every disk has space for a snapshot. A node exits if it runs out of space. */
 final class SnapshotSpace {
     private final ClusterNodes cluster;
 
@@ -20,9 +17,7 @@ final class SnapshotSpace {
         this.cluster = cluster;
     }
 
-    /**
-     * @throws CheckFailed with the figures, where a disk has too little.
-     */
+    /** Throws {@link CheckFailed} if any disk has too little space. */
     void check() {
         final Map<Integer, NodeControl.Disk> disks = new LinkedHashMap<>();
         final Map<String, List<Integer>> nodesByDisk = new LinkedHashMap<>();
@@ -43,11 +38,7 @@ final class SnapshotSpace {
         }
     }
 
-    /**
-     * @param nodes those with their data on one disk.
-     * @param free bytes on the disk.
-     * @param wanted bytes for the snapshots of all of them.
-     */
+    /** Checks one disk. {@code wanted} is the snapshot bytes of all nodes that share it. */
     static void check(
             final List<Integer> nodes, final String directory, final long free, final long wanted) {
         if (free < wanted) {

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Has a cell take a snapshot, by asking its leader. */
+/** Asks the leader to take a snapshot on all nodes. */
 public final class SnapshotTool {
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(10);
 
@@ -19,10 +19,9 @@ public final class SnapshotTool {
     }
 
     /**
-     * Takes a snapshot and waits until the leader counts it.
+     * Requests a snapshot, waits until the leader has finished it, and returns the report.
      *
-     * @return the report.
-     * @throws CheckFailed when a node has too little space on its disk; none is asked then.
+     * @throws CheckFailed before the request if a node has too little disk space.
      */
     public Map<String, Object> take(final Duration limit, final Consumer<String> lines) {
 
@@ -52,14 +51,10 @@ public final class SnapshotTool {
         return report;
     }
 
-    /**
-     * @param askedNs when it was asked.
-     * @param before snapshots that the node had counted.
-     * @param accepted whether it will take one.
-     */
+    /** A snapshot request. {@code before} is the leader's snapshot count before the request. */
     private record Asked(int leader, long askedNs, long before, boolean accepted) {}
 
-    /** Asks again while leaders change: one that has just been deposed takes none. */
+    /** Retries until a leader accepts the request; a newly deposed leader rejects it. */
     private Asked ask() {
         final Asked[] last = new Asked[1];
         cluster.await(

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 
-/** Says how a cell is: every node by its counters, and the state by what the leader answers. */
+/** Reports a cluster's health from each node's counters and the leader's responses. */
 public final class StatusTool {
     private static final Duration DIGEST_LIMIT = Duration.ofSeconds(5);
 
@@ -30,12 +30,8 @@ public final class StatusTool {
     }
 
     /**
-     * Looks at everything.
-     *
-     * @return {@code ok} (a node leads, every process runs and the digests are equal), {@code
-     *     ingress}, {@code leader}, {@code term}, {@code digestsEqual}, {@code digests} and {@code
-     *     featureLevels} in words, {@code featureLevel}, {@code nodes}, {@code state} and {@code
-     *     workers}; what could not be asked is missing.
+     * Returns the status as a JSON report, without the parts that could not be queried. The key
+     * {@code ok} requires a leader, all processes running, equal digests and intact state.
      */
     public Map<String, Object> look() {
         final Map<String, Object> report = new LinkedHashMap<>();
@@ -134,7 +130,7 @@ public final class StatusTool {
                         && NodeRepair.reason(NodeFiles.data(local.node(node))) != null;
     }
 
-    /** As the leader knows it; null without one. */
+    /** Returns whether the leader requires keys, or null if there is no leader. */
     private Boolean keysRequired(final OptionalInt leader) {
         return leader.isEmpty()
                 ? null
@@ -163,7 +159,7 @@ public final class StatusTool {
         return map;
     }
 
-    /** Prints a report of {@link #look()} for people. */
+    /** Prints a report from {@link #look()} as text. */
     @SuppressWarnings("unchecked")
     public static void print(final Map<String, Object> report, final PrintStream out) {
         final Object leader = report.get("leader");
@@ -275,7 +271,7 @@ public final class StatusTool {
     @SuppressWarnings("unchecked")
     private static void printSessions(final Map<String, Object> sessions, final PrintStream out) {
         out.printf(
-                "sessions     %s open; callers get one below %s, workers and operators below %s%n",
+                "sessions     %s open; limit %s for callers, %s for workers and operators%n",
                 sessions.get("open"), sessions.get("mostForCallers"), sessions.get("most"));
         for (final Map<String, Object> host : (List<Map<String, Object>>) sessions.get("hosts")) {
             out.printf(

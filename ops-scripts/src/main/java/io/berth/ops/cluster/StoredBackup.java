@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A whole backup in a directory of this machine. */
+/** A complete backup in a local directory. */
 record StoredBackup(Path directory, BackupManifest manifest) {
     static StoredBackup in(final Path from) {
         final Path directory = from.toAbsolutePath().normalize();
@@ -43,10 +43,10 @@ record StoredBackup(Path directory, BackupManifest manifest) {
     }
 
     /**
-     * Checks all files. A node can start without some code, so that is left to the caller to judge.
+     * Verifies all files. Damaged code is only reported, because a node can start without it.
      *
-     * @param lines takes a line for each damaged file of code, and one if there are no checksums.
-     * @return how many files of code are damaged or missing.
+     * @param lines receives a warning for each damaged code file, and one if checksums are absent.
+     * @return the number of damaged or missing code files.
      * @throws CheckFailed if the state is damaged.
      */
     int verify(final Consumer<String> lines) {
@@ -100,7 +100,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
                 + which;
     }
 
-    /** People name the directory that holds their backups. */
+    /** Suggests a backup inside the directory, in case the user named the parent directory. */
     private static String hint(final Path directory) {
         try (Stream<Path> inner = Files.list(directory)) {
             return inner.filter(NodeFiles::areIn)
@@ -112,7 +112,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         }
     }
 
-    /** The least epoch that its state may be raised to, where nodes have seen this one. */
+    /** Returns the lowest epoch above both the backup's and the highest one already used. */
     int epochAfter(final int used) {
         final int epoch = Math.max(used, manifest.cellEpoch()) + 1;
         if (epoch > EpochFiles.MAX_EPOCH) {
@@ -122,7 +122,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
         return epoch;
     }
 
-    /** Replaces the state of a node that does not run; the former one is kept beside it. */
+    /** Replaces a stopped node's state and keeps the previous state next to it. */
     void putInto(final Path data, final int epoch) throws IOException {
         if (!Files.isDirectory(data)) {
             Files.createDirectories(data);
@@ -133,7 +133,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
                             + directory
                             + " is inside the directory that it would replace: move it first");
         }
-        // The mark comes first: files without it would go on in an epoch that was used.
+        // Write the restore mark first: without it, the node would reuse an old epoch.
         EpochFiles.markRestored(data, epoch);
         NodeFiles.putAside(data);
         NodeFiles.copy(directory, data);
