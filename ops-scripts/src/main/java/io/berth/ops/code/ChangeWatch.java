@@ -9,27 +9,23 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Notices that files have changed, by looking at them again and again: that also works on shared
- * folders, and with editors that replace files.
- */
+/** Detects file changes by polling, which suits shared folders and editors that replace files. */
 public final class ChangeWatch {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(150);
 
-    /** A large tree takes no more than this part of a processor. */
+    /** The minimum ratio of pause to scan time, which limits CPU use for large trees. */
     private static final int REST_FACTOR = 10;
 
     private final List<Path> paths;
     private List<Object> known;
     private long lookNs;
 
-    /** Changes count from now on. */
     public ChangeWatch(final List<Path> paths) {
         this.paths = paths;
         known = look();
     }
 
-    /** Waits until something has changed and is at rest again; false: it was interrupted. */
+    /** Waits until files have changed and are stable again. Returns false on interrupt. */
     public boolean await() {
         List<Object> last = known;
         while (!Thread.currentThread().isInterrupted()) {

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a class file of any Java version says before its members (JVMS 4.1).
+ * The header of a class file of any Java version (JVMS 4.1).
  *
- * @param parents its superclass and interfaces, with slashes.
+ * @param parents the superclass and interfaces, as internal names with slashes.
  */
 record ClassHead(boolean isAbstract, List<String> parents) {
     static final ClassHead UNKNOWN = new ClassHead(true, List.of());
 
-    /** {@link #UNKNOWN} where the file is damaged. */
+    /** Parses the header, or returns {@link #UNKNOWN} if the file is damaged. */
     static ClassHead of(final byte[] file) {
         try {
             return read(new DataInputStream(new ByteArrayInputStream(file)));
@@ -40,14 +40,14 @@ record ClassHead(boolean isAbstract, List<String> parents) {
                 case 15 -> in.skipNBytes(3);
                 case 5, 6 -> {
                     in.skipNBytes(8);
-                    index++; // a long or a double takes two places
+                    index++; // a long or a double takes two constant pool entries
                 }
                 default -> in.skipNBytes(4);
             }
             index++;
         }
         final boolean isAbstract = Modifier.isAbstract(in.readUnsignedShort());
-        in.skipNBytes(2); // its own name
+        in.skipNBytes(2); // this_class
         final List<Integer> parents = new ArrayList<>(List.of(in.readUnsignedShort()));
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             parents.add(in.readUnsignedShort());

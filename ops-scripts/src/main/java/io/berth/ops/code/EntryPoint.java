@@ -6,14 +6,9 @@ import java.util.Collection;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Where the code of a function is entered.
- *
- * @param runtime null: not known yet.
- * @param handler null: not known yet.
- */
+/** A function's runtime and handler. Either is null while it is unknown. */
 public record EntryPoint(FunctionRuntime runtime, String handler) {
-    /** Whether one of these files is the one that the handler names. */
+    /** Returns whether the handler's file is among these file names. */
     public boolean isIn(final Collection<String> names) {
         if (runtime == null) {
             return Stream.of(FunctionRuntime.values())
@@ -22,7 +17,7 @@ public record EntryPoint(FunctionRuntime runtime, String handler) {
         return files().anyMatch(names::contains);
     }
 
-    /** Where its runtime looks. */
+    /** Returns the files in which the runtime looks for the handler. */
     Stream<String> files() {
         return switch (runtime) {
             case PROVIDED -> Stream.of(Archive.BOOTSTRAP);
@@ -31,7 +26,7 @@ public record EntryPoint(FunctionRuntime runtime, String handler) {
             case PYTHON ->
                     Stream.of(".py", ".pyc", "/__init__.py")
                             .map(handler.replaceFirst("\\.[^.]*$", "").replace('.', '/')::concat);
-            // Both the file and the export may have dots.
+            // Try each dot as the separator: both file name and export may contain dots.
             case NODE ->
                     IntStream.range(1, handler.length())
                             .filter(i -> handler.charAt(i) == '.')

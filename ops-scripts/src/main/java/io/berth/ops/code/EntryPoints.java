@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds runtime and handler in code, where they are not given. Among equals it does not choose. */
+/** Detects a function's runtime and handler in its code. Fails if the best candidates tie. */
 final class EntryPoints {
     private static final Pattern SCRIPT =
             Pattern.compile(
@@ -44,18 +44,14 @@ final class EntryPoints {
     private final EntryPoint given;
     private final Map<String, ClassHead> classes = new TreeMap<>();
 
-    /** By rank, the likeliest first. */
+    /** The candidates by rank, the most likely first. */
     private final SortedMap<Integer, Set<EntryPoint>> found = new TreeMap<>();
 
     private EntryPoints(final EntryPoint given) {
         this.given = given;
     }
 
-    /**
-     * Fills in what is not given.
-     *
-     * @throws BadCode where there is no handler, or several.
-     */
+    /** Fills in a missing runtime or handler. Throws {@link BadCode} unless one is clearly best. */
     static EntryPoint complete(final EntryPoint given, final Archive archive) throws IOException {
         if (given.runtime() == FunctionRuntime.PROVIDED
                 || given.runtime() == null && archive.names().contains(Archive.BOOTSTRAP)) {
@@ -88,7 +84,7 @@ final class EntryPoints {
         final String classFile = className + ".class";
         if (archive.names().contains(classFile)) {
             archive.read(OWN_CLASS.asMatchPredicate().or(classFile::equals), this::look);
-            // Lambda's client needs the method that is named; Berth's interface has only this one.
+            // Only the Lambda runtime uses "::method"; Berth's interface has a single method.
             if (!given.handler().contains("::") || typesOf(className).contains(BERTH)) {
                 lookAtClass(className);
             }
@@ -144,7 +140,7 @@ final class EntryPoints {
         }
     }
 
-    /** The class and all that it inherits from, as far as the code shows it. */
+    /** Returns the class and all its supertypes that can be determined from the archive. */
     private Set<String> typesOf(final String name) {
         final Set<String> types = new HashSet<>();
         final Deque<String> open = new ArrayDeque<>(Set.of(name));
@@ -158,7 +154,7 @@ final class EntryPoints {
     }
 
     private void add(final int rank, final EntryPoint entry) {
-        // To people, a handler of Berth is java, too.
+        // Compare labels, because --runtime java also covers Berth's own Java handlers.
         if (given.runtime() == null || given.runtime().label().equals(entry.runtime().label())) {
             found.computeIfAbsent(rank, none -> new LinkedHashSet<>()).add(entry);
         }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Variables as {@code .env} files have them. Nothing in a value is expanded. */
+/** Parses {@code .env} files. Variables in values are not expanded. */
 public final class EnvFile {
     private static final int MAX_BYTES = 1 << 20;
     private static final Pattern ASSIGNMENT =
@@ -31,9 +31,9 @@ public final class EnvFile {
     }
 
     /**
-     * Of a name that comes twice, the last value counts.
+     * Reads the variables. If a name occurs twice, the last value wins.
      *
-     * @throws UserError that names the line, and never a value.
+     * @throws UserError with the line number, but never a value, which may be a secret.
      */
     public static Map<String, String> read(final Path file) {
         try {
@@ -72,7 +72,7 @@ public final class EnvFile {
         return (blanks + text).split("\\h#", 2)[0].replaceAll("^\\h++|(?<!\\h)\\h++$", "");
     }
 
-    /** May go on in the next lines, as keys and certificates do. */
+    /** Reads a quoted value, which may span several lines, as keys and certificates do. */
     private String quoted(final char quote, final String first) {
         final StringBuilder value = new StringBuilder();
         for (String line = first; ; line = lines.get(next++)) {

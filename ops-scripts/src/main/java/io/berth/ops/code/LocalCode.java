@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A directory, zip, jar or single file of this machine as an archive, until it is closed. */
+/** A local directory, zip, jar or script as a code archive, which is valid until closed. */
 public final class LocalCode implements AutoCloseable {
     private final Path scratch = Files.createTempDirectory("berth-code");
     private Archive archive;
@@ -30,9 +30,10 @@ public final class LocalCode implements AutoCloseable {
     private LocalCode() throws IOException {}
 
     /**
-     * @param given what is null in it is looked for in the code.
-     * @param notes hears what the user may not expect.
-     * @throws UserError where it can't be the code of a function.
+     * Packs the code, and detects the runtime or handler if it is null in {@code given}.
+     *
+     * @param notes receives warnings for the user.
+     * @throws UserError if the path is not usable as function code.
      */
     public static LocalCode of(
             final Path path, final EntryPoint given, final Consumer<String> notes) {
@@ -58,7 +59,7 @@ public final class LocalCode implements AutoCloseable {
         return entry;
     }
 
-    /** Of a project of Maven or Gradle its jar, the newest: that with libraries is made last. */
+    /** Resolves a Maven or Gradle project to its newest jar, since fat jars are built last. */
     public static Path built(final Path path) throws IOException {
         final boolean isMaven = Files.exists(path.resolve("pom.xml"));
         if (Files.exists(path.resolve(Archive.BOOTSTRAP))
@@ -89,7 +90,7 @@ public final class LocalCode implements AutoCloseable {
     private void load(final Path path, final EntryPoint given, final Consumer<String> notes)
             throws IOException {
         final Path zip = scratch.resolve("code.zip");
-        // For Ctrl-C; the last is deleted first.
+        // Clean up after Ctrl-C. The JVM deletes these in reverse order.
         scratch.toFile().deleteOnExit();
         zip.toFile().deleteOnExit();
         if (isZip(path)) {
@@ -140,7 +141,7 @@ public final class LocalCode implements AutoCloseable {
         }
     }
 
-    /** "Compress" on a folder puts the folder itself into the zip. Null: it is not so. */
+    /** Returns the folder that wraps the zip's files, as "Compress" creates it, or null if none. */
     private String folderAround(final EntryPoint given) {
         final List<String> names = archive.names();
         final String folder = names.get(0).substring(0, names.get(0).indexOf('/') + 1);
@@ -156,7 +157,7 @@ public final class LocalCode implements AutoCloseable {
         return isAround ? folder : null;
     }
 
-    /** Of these the kernel would only say that some file is not found. */
+    /** Rejects a bootstrap file for which the kernel would report only "file not found". */
     private void checkBootstrap() throws IOException {
         if (!entry.isIn(archive.names())) {
             throw new BadCode(
@@ -180,7 +181,7 @@ public final class LocalCode implements AutoCloseable {
         try {
             FileTrees.delete(scratch);
         } catch (final IOException ignored) {
-            // It is among the temporary files.
+            // The leftover directory is harmless among the temporary files.
         }
     }
 }

@@ -1,2 +1,2 @@
-/** What people have on their disks, on its way to be the code of a function. */
+/** Prepares local files for deployment as a function's code. */
 package io.berth.ops.code;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The next step after a call that did not return. */
+/** Builds the error message and the advice for a failed call. */
 final class CallAdvice {
     private CallAdvice() {}
 

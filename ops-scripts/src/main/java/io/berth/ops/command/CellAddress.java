@@ -3,11 +3,7 @@ package io.berth.ops.command;
 import io.berth.config.IngressEndpoints;
 import io.berth.ops.UserError;
 
-/**
- * A cell that is known by its addresses.
- *
- * @param origin where they stand.
- */
+/** A cluster's addresses, with the option, variable or file that they came from. */
 record CellAddress(String ingress, String origin) {
     static CellAddress of(final String text, final String origin) {
         try {

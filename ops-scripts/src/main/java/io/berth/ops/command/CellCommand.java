@@ -5,7 +5,7 @@ import io.berth.ops.output.ReportText;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 
-/** A command that asks something of a cell. */
+/** A command that sends requests to a cluster through an {@link AdminSession}. */
 abstract class CellCommand extends ReportingCommand {
     @Mixin ConnectOptions connection;
 
@@ -29,16 +29,16 @@ abstract class CellCommand extends ReportingCommand {
         }
     }
 
-    /** Throws one line where an option is out of range. */
+    /** Validates the options before connecting, and throws {@link UserError} if one is invalid. */
     void check() {}
 
     /** Frees what {@link #check} has prepared. */
     void release() {}
 
-    /** Asks, and prints the answer. @return it as a report. */
+    /** Sends the requests, prints the result and returns it as a JSON report. */
     abstract Map<String, ?> ask(AdminSession cell);
 
-    /** Prints a report of single values. @return it. */
+    /** Prints a flat report and returns it. */
     final Map<String, Object> show(final Map<String, Object> report) {
         ReportText.print(report, out);
         return report;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** The cells that a user has named in {@code ~/.config/berth/cells}: {@code name = host:port,…}. */
+/** The named clusters in {@code ~/.config/berth/cells}, as lines of {@code name = host:port,…}. */
 final class CellsFile {
     private static final String DEFAULT = "default";
     private static final String FORM =
@@ -29,7 +29,7 @@ final class CellsFile {
         file = base.resolve("berth").resolve("cells");
     }
 
-    /** The only cell, or the one named {@code default}; empty where the file names none. */
+    /** Returns the only cluster or the one named {@code default}; empty if none is listed. */
     Optional<CellAddress> usual() {
         final Map<String, String> cells = read();
         if (cells.size() > 1 && !cells.containsKey(DEFAULT)) {
@@ -43,7 +43,7 @@ final class CellsFile {
                 .map(first -> named(cells.size() == 1 ? first : DEFAULT));
     }
 
-    /** The cell of a name, which may stand for another name. */
+    /** Returns the cluster with this name, which may be an alias for another name. */
     CellAddress named(final String name) {
         final Map<String, String> cells = read();
         final String value = cells.get(name);
@@ -74,7 +74,7 @@ final class CellsFile {
             return Map.of();
         }
         try {
-            // A name with two meanings could send a change to the wrong cell.
+            // Reject duplicate names, which could send a change to the wrong cluster.
             return SettingsFile.read(
                     file,
                     twice -> {

@@ -1,4 +1,4 @@
 package io.berth.ops.command;
 
-/** Marks a command that changes its cell, and therefore names it first. */
+/** Marks a command that changes a cluster, and therefore first prints which cluster. */
 interface ChangesCell {}

@@ -9,30 +9,29 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Values of options that are out of range end in one line. */
+/** Validates options. A failed check throws a {@link UserError} with a one-line message. */
 public final class Checks {
     private Checks() {}
 
-    /** Null is what was not given. */
+    /** Throws if more than one of the payload sources is non-null. */
     static void onePayload(final String argument, final String text, final Path file) {
         check(
                 Stream.of(argument, text, file).filter(Objects::nonNull).count() <= 1,
                 "give only one of PAYLOAD, --payload and --payload-file");
     }
 
-    /** Throws the line unless the condition holds. */
     public static void check(final boolean holds, final String message) {
         if (!holds) {
             throw new UserError(message);
         }
     }
 
-    /** A print stream keeps quiet about a full disk. */
+    /** Throws if a write failed. A PrintStream hides errors such as a full disk. */
     static void resultWritten(final PrintStream out) {
         check(!out.checkError(), "cannot write the result to standard output");
     }
 
-    /** What is made of options; where they do not do, the reason is the line. */
+    /** Calls the supplier, and converts an IllegalArgumentException into a {@link UserError}. */
     public static <T> T valid(final Supplier<T> maker) {
         try {
             return maker.get();
@@ -41,12 +40,12 @@ public final class Checks {
         }
     }
 
-    /** The settings whose values are public fields of the options, by name. */
+    /** Builds a settings record from the public fields of the same names in {@code options}. */
     public static <R extends Record> R settings(final Class<R> type, final Object options) {
         return valid(() -> Drafts.record(type, options));
     }
 
-    /** Throws unless the option was not given or is in the range. */
+    /** Throws if the option was given and is outside the inclusive range. */
     public static void range(
             final String option, final Number value, final long least, final long most) {
         if (value != null) {
@@ -56,7 +55,7 @@ public final class Checks {
         }
     }
 
-    /** What strikes a node, by its name with or without SIG. */
+    /** Parses the signal to send to a node, with or without the SIG prefix. */
     public static Signal signal(final String name) {
         return Stream.of(Signal.KILL, Signal.TERM, Signal.STOP)
                 .filter(

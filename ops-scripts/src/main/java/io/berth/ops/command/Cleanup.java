@@ -1,9 +1,6 @@
 package io.berth.ops.command;
 
-/**
- * Ends what a command started, once: when the command is done, when it fails, or when the JVM is
- * told to end (Ctrl-C, SIGTERM). {@link #keep()} says that it is to stay.
- */
+/** Runs a cleanup action once: on close, or when the JVM shuts down (Ctrl-C, SIGTERM). */
 public final class Cleanup implements AutoCloseable {
     private final Runnable action;
     private final Thread hook;
@@ -15,12 +12,12 @@ public final class Cleanup implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** What was started is to stay. */
+    /** Cancels the cleanup. */
     public synchronized void keep() {
         done = true;
     }
 
-    /** Runs under the lock, so that whoever comes second waits until all is clean. */
+    /** Runs the action under the lock, so that a second caller waits until it has finished. */
     private synchronized void runOnce() {
         if (!done) {
             done = true;
@@ -34,7 +31,7 @@ public final class Cleanup implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (final IllegalStateException ignored) {
-            // The JVM ends already: the hook finds nothing left to do.
+            // The JVM is already shutting down, and the hook has nothing left to do.
         }
     }
 }

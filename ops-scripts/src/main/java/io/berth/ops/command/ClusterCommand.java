@@ -43,7 +43,6 @@ import picocli.CommandLine.Option;
     HelpCommand.class
 })
 public final class ClusterCommand {
-    /** {@code berth cluster status}. */
     @Command(
             name = "status",
             description = {
@@ -64,7 +63,6 @@ public final class ClusterCommand {
         }
     }
 
-    /** {@code berth cluster snapshot}. */
     @Command(
             name = "snapshot",
             description = {
@@ -90,7 +88,7 @@ public final class ClusterCommand {
         @Override
         Map<String, ?> handle(final ClusterNodes cluster) {
             final LogPurge log = new LogPurge(cluster);
-            // First, as a snapshot needs room.
+            // Purge first, to free disk space for the snapshot.
             final LogPurge.Purged before = purge ? log.purge(Duration.ZERO) : null;
             if (purge && before.segments() + before.snapshots() > 0) {
                 out.println(before.toText());
@@ -106,7 +104,6 @@ public final class ClusterCommand {
         }
     }
 
-    /** {@code berth cluster rolling-restart}. */
     @Command(
             name = "rolling-restart",
             description = {
@@ -155,7 +152,6 @@ public final class ClusterCommand {
         }
     }
 
-    /** {@code berth cluster skip-entry}. */
     @Command(
             name = "skip-entry",
             description = {
@@ -202,7 +198,6 @@ public final class ClusterCommand {
         }
     }
 
-    /** {@code berth cluster stop}. */
     @Command(
             name = "stop",
             description = {
@@ -245,7 +240,6 @@ public final class ClusterCommand {
         }
     }
 
-    /** {@code berth cluster backup}. */
     @Command(
             name = "backup",
             description = {
@@ -301,7 +295,6 @@ public final class ClusterCommand {
         }
     }
 
-    /** {@code berth cluster restore}. */
     @Command(
             name = "restore",
             description = {
@@ -352,7 +345,6 @@ public final class ClusterCommand {
         }
     }
 
-    /** {@code berth cluster raise-epoch}. */
     @Command(
             name = "raise-epoch",
             description = {
@@ -390,7 +382,7 @@ public final class ClusterCommand {
         }
     }
 
-    /** How long a new cell epoch waits for runs of the one before. */
+    /** The option for how long a new cluster epoch waits for the previous epoch's runs. */
     static final class SettleOption {
         @Option(
                 names = "--settle",

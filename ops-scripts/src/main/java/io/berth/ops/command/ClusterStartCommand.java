@@ -148,7 +148,7 @@ public final class ClusterStartCommand extends ReportingCommand {
         }
     }
 
-    /** With what was given; the rest is as the directory has it, or a default. */
+    /** Applies only the given options. Other settings come from the directory or the defaults. */
     private LocalClusterContext context() {
         final LocalClusterContext context =
                 new LocalClusterContext()
@@ -178,7 +178,7 @@ public final class ClusterStartCommand extends ReportingCommand {
         }
     }
 
-    /** Until everything is down on purpose, or this process is told to end. */
+    /** Supervises until all processes were stopped deliberately, or this JVM is terminated. */
     private void supervise(final LocalCluster cluster) {
         out.println("supervising; Ctrl-C stops the cluster");
         final Supervisor supervisor = new Supervisor(cluster, out::println).start();

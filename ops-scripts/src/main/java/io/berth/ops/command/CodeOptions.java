@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** How a function runs in a process of its own. */
+/** The runtime and environment options of a function that runs in a separate process. */
 final class CodeOptions extends SettingOptions {
     @Option(
             names = "--runtime",
@@ -44,10 +44,10 @@ final class CodeOptions extends SettingOptions {
                     "Store the jar of --handler JAR#CLASS in the cluster, and run it in a separate process.")
     private Boolean isolated;
 
-    /** A pipe can be read only once, but an update may have to start again. */
+    /** The variables read from pipes, cached because an update may be retried. */
     private final Map<Path, Map<String, String>> piped = new HashMap<>();
 
-    /** Null where it is not given. */
+    /** Returns the runtime, or null if the option was not given. */
     FunctionRuntime runtime() {
         return runtime == null ? null : FunctionRuntime.parse(runtime);
     }
@@ -66,7 +66,7 @@ final class CodeOptions extends SettingOptions {
                 : piped.computeIfAbsent(file, EnvFile::read);
     }
 
-    /** An environment with what is given. */
+    /** Returns the base environment with --env-file, --env and --unset-env applied. */
     Map<String, String> laidOn(final Map<String, String> base) {
         final Map<String, String> environment = new TreeMap<>(base);
         files().forEach(file -> environment.putAll(read(file)));
@@ -75,7 +75,7 @@ final class CodeOptions extends SettingOptions {
             Checks.check(
                     parts.length == 2,
                     "--env must have the form NAME=VALUE; to read a file, use --env-file");
-            // Java has put this in the place of bytes that its locale does not know.
+            // The JVM substitutes U+FFFD for bytes that the locale cannot decode.
             Checks.check(
                     !variable.contains("\uFFFD"),
                     "--env "

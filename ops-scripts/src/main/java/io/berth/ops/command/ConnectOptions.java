@@ -18,8 +18,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * Which cell a command talks to. The first counts: {@code --ingress}, {@code --dir}, {@code
- * --cell}, BERTH_INGRESS, {@code ./.berth}, the {@link CellsFile}.
+ * Selects the cluster for a command. In order of precedence: {@code --ingress}, {@code --dir},
+ * {@code --cell}, BERTH_INGRESS, {@code ./.berth}, the {@link CellsFile}.
  */
 public final class ConnectOptions {
     static final String VARIABLE = "BERTH_INGRESS";
@@ -67,7 +67,7 @@ public final class ConnectOptions {
     private final Map<String, String> environment;
     private final Path here;
 
-    /** Found once, so that the cell that was named is the one that is changed. */
+    /** The remote address, resolved once so that the cluster printed is the cluster changed. */
     private CellAddress address;
 
     private boolean isTypedOnly;
@@ -81,7 +81,7 @@ public final class ConnectOptions {
         this.here = here;
     }
 
-    /** Takes neither variable nor file from now on: load must not hit a cell by oversight. */
+    /** Ignores BERTH_INGRESS and the cells file, so load cannot hit a cluster by accident. */
     public void typedOnly() {
         Checks.check(
                 cell == null,
@@ -89,13 +89,13 @@ public final class ConnectOptions {
         isTypedOnly = true;
     }
 
-    /** Takes cell and key from the settings of a node, whatever else says which. */
+    /** Takes the cluster and key from a node's settings, overriding all other sources. */
     void asNode(final NodeConfiguration node) {
         address = CellAddress.of(node.ingress(), "--config");
         key = node.nodeDir().resolve(NodeAccess.KEY_FILE);
     }
 
-    /** Whether the command line says which cell. */
+    /** Returns whether an option selects the cluster. */
     boolean isGiven() {
         return ingress != null || directory != null || cell != null;
     }
@@ -105,7 +105,7 @@ public final class ConnectOptions {
         return isLocal() ? nodes().handle() : new ClusterHandle(address.ingress(), key);
     }
 
-    /** Whether it is a local cluster, whose processes can be seen. */
+    /** Returns whether the selected cluster is a {@link LocalCluster}. */
     public boolean isLocal() {
 
         if (address == null) {
@@ -130,7 +130,7 @@ public final class ConnectOptions {
         return LocalCluster.isIn(here) ? Optional.empty() : new CellsFile(environment).usual();
     }
 
-    /** The local cluster, running or not; null: the cell is elsewhere. */
+    /** Returns the local cluster, running or not, or null if a remote cluster is selected. */
     public LocalCluster localCluster() {
         if (!isLocal()) {
             return null;
@@ -147,12 +147,12 @@ public final class ConnectOptions {
         return LocalCluster.open(directory()).keyFile(key);
     }
 
-    /** Of the local cluster, there or not. */
+    /** Returns the local cluster's directory, which need not exist. */
     Path directory() {
         return directory == null ? here : directory;
     }
 
-    /** The nodes of the cell, of which at least one runs. */
+    /** Returns the cluster's nodes. Throws if no node is running. */
     public ClusterNodes nodes() {
         if (!isLocal()) {
             return RemoteCluster.connect(handle(), timeout);
@@ -162,19 +162,18 @@ public final class ConnectOptions {
         return cluster;
     }
 
-    /** Which cell it is, and who says so. */
+    /** Returns the cluster's directory, or its addresses and their source, for messages. */
     public String name() {
         return isLocal()
                 ? localCluster().directory().toString()
                 : address.ingress() + " (" + address.origin() + ")";
     }
 
-    /** A connection to the cell. */
     public AdminSession connect() {
         return AdminSession.connect(handle(), timeout);
     }
 
-    /** The code that the nodes of the cell keep. */
+    /** Returns a client for the nodes' code store. */
     CodeClient code() {
         final ClusterHandle cluster = handle();
         return new CodeClient(cluster.ingress(), cluster::identity);

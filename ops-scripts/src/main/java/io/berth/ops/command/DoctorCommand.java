@@ -85,7 +85,7 @@ public final class DoctorCommand extends ReportingCommand {
         return config == null && profile == null ? report.with(WorkerChecks.ofDefaults()) : report;
     }
 
-    /** By the file alone: the environment may have the settings of both. */
+    /** Checks only the file, because the environment may hold both node and worker settings. */
     private boolean isOfWorker() {
         try {
             final ProcessProperties file =

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
-/** How a drain ends and whether to wait for it. */
+/** The options that set a drain's deadline and whether to wait for the drain. */
 final class DrainOptions {
     @Option(
             names = "--deadline",
@@ -25,12 +25,12 @@ final class DrainOptions {
             description = "Return as soon as the cluster has accepted the command.")
     private boolean noWait;
 
-    /** Zero where there is none. */
+    /** Returns the deadline, or zero if there is none. */
     Duration deadline() {
         return deadline == null ? Duration.ZERO : deadline;
     }
 
-    /** Waits until the workers are empty, if it is to. @return what a report says of it. */
+    /** Waits until the workers are empty, unless --no-wait is given. Returns the report. */
     Map<String, Object> await(
             final AdminSession cell,
             final Output output,

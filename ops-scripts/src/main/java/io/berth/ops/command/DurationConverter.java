@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Durations as people write them: 250us, 500ms, 10s, 5m, 1h; at most 24 h. */
+/** Parses durations such as 250us, 500ms, 10s, 5m and 1h, up to 24 h. */
 public final class DurationConverter implements ITypeConverter<Duration> {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9})(us|ms|s|m|h)");
     private static final Duration LONGEST = Duration.ofHours(24);
@@ -33,7 +33,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         return duration;
     }
 
-    /** The shortest form of a duration that this converter reads back. */
+    /** Returns the shortest text that this converter parses to the same duration. */
     public static String format(final Duration duration) {
         final long us = duration.toNanos() / 1_000;
         if (us % 1_000 != 0) {
@@ -47,7 +47,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         return s % 3_600 == 0 ? s / 3_600 + "h" : s % 60 == 0 ? s / 60 + "m" : s + "s";
     }
 
-    /** A number alone is seconds, too. 1 ms to 24 h. */
+    /** Parses a deadline from 1 ms to 24 h. A bare number means seconds. */
     public static final class OfDeadline implements ITypeConverter<Duration> {
         private static final Duration SHORTEST = Duration.ofMillis(1);
 
@@ -62,7 +62,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         }
     }
 
-    /** The same for long work: up to 168 h. */
+    /** Parses a duration of up to 168 h. A bare number means seconds. */
     public static final class OfLength implements ITypeConverter<Duration> {
         private static final Pattern SECONDS = Pattern.compile("(\\d{1,6})");
         private static final Pattern HOURS = Pattern.compile("(\\d{1,3})h");

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A time in the future: a duration from now, a date, or a time with an offset. */
+/** Parses a future time: a duration from now, a date, or a time with an offset. */
 final class ExpiryConverter implements ITypeConverter<Instant> {
     private static final Pattern DURATION = Pattern.compile("(\\d{1,6}) *([smhd])");
 

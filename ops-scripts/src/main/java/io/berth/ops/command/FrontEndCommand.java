@@ -37,7 +37,6 @@ import picocli.CommandLine.Parameters;
 })
 public final class FrontEndCommand {
 
-    /** {@code berth front-end init}. */
     @Command(
             name = "init",
             description = {
@@ -168,7 +167,6 @@ public final class FrontEndCommand {
         }
     }
 
-    /** {@code berth front-end add-key}. */
     @Command(
             name = "add-key",
             description = {
@@ -218,7 +216,6 @@ public final class FrontEndCommand {
         }
     }
 
-    /** {@code berth front-end link}. */
     @Command(
             name = "link",
             description = {
@@ -248,7 +245,7 @@ public final class FrontEndCommand {
             return keys.all().stream()
                     .filter(key -> key.tenant().equals(tenant))
                     .filter(key -> !key.isInvokeOnly() && !key.isExpired(Instant.now()))
-                    // A link ends with its key.
+                    // A link expires with its key, so pick the key that expires last.
                     .min(
                             Comparator.comparing(
                                     AccessKey::expires,

@@ -20,26 +20,24 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * What a command line makes of a function, with its code packed and checked, until it is closed.
- */
+/** A function's new settings and packed code, built from options. Closing deletes the pack. */
 final class FunctionChange implements AutoCloseable {
     private FunctionSettings wanted;
 
-    /** Null: there is nothing to store. */
+    /** The new manifest, or null if nothing needs to be stored. */
     private Manifest manifest;
 
-    /** Null: the archive stays. */
+    /** The new code, or null if the function keeps its archive. */
     private LocalCode local;
 
     private final CodeOptions options;
     private final Output output;
 
     /**
-     * Changes nothing in the cell.
+     * Prepares the change locally, without changing the cluster.
      *
-     * @param code null: none is given.
-     * @param stored the manifest of {@code base}; asked for only where that runs in a process.
+     * @param code the path of the new code, or null if none was given.
+     * @param stored supplies the manifest of {@code base}; called only for a process function.
      */
     FunctionChange(
             final FunctionSettings base,
@@ -108,7 +106,7 @@ final class FunctionChange implements AutoCloseable {
                         former == null ? Map.of() : former.attributes());
     }
 
-    /** The handler stays while the runtime does. */
+    /** Keeps the previous handler unless the runtime changes or a handler is given. */
     private EntryPoint entryPoint(final String handler, final Manifest former) {
         final FunctionRuntime runtime = options.runtime();
         return former == null
@@ -117,7 +115,7 @@ final class FunctionChange implements AutoCloseable {
                 : new EntryPoint(former.runtime(), handler == null ? former.handler() : handler);
     }
 
-    /** Has the nodes store the code, if there is any, and returns the settings that name it. */
+    /** Uploads any new code to the nodes, and returns the settings that refer to it. */
     FunctionSettings store(final AdminSession cell, final ConnectOptions connection) {
         if (manifest == null) {
             return wanted;

@@ -30,9 +30,7 @@ final class FunctionOptions {
 
     FunctionOptions() {}
 
-    /**
-     * @param tenant null if it was not given.
-     */
+    /** The tenant is null if it was not given. */
     FunctionOptions(final String tenant, final String name) {
         this.tenant = tenant;
         this.name = name;
@@ -77,9 +75,7 @@ final class FunctionOptions {
         }
     }
 
-    /**
-     * Earlier releases created such a function in the default tenant, so scripts may expect that.
-     */
+    /** Warns when A/B creates a function in tenant A. Earlier releases used the default tenant. */
     void warnOfNewMeaning(final AdminSession cell, final Output output) {
         if (hasTenantPrefix()
                 && !DEFAULT_TENANT.equals(tenant())

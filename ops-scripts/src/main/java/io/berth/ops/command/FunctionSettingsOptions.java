@@ -19,7 +19,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The settings of a function; what is not given is left to the settings that they are laid on. */
+/** The options for a function's settings. An omitted option leaves its setting unchanged. */
 final class FunctionSettingsOptions extends SettingOptions {
     private static final int MAX_CODE_BYTES = 256;
     private static final int MAX_SCALE_UP = 1_000_000;
@@ -109,7 +109,7 @@ final class FunctionSettingsOptions extends SettingOptions {
                     "Concurrent calls per sandbox, 1 to 64; they share its memory (new functions: 1).")
     private Integer perSandbox;
 
-    /** Null where none is given. */
+    /** Returns the handler, or null if the option was not given. */
     String handler() {
         return code == null ? null : code.strip();
     }
@@ -118,19 +118,17 @@ final class FunctionSettingsOptions extends SettingOptions {
         return code != null && code.contains("#");
     }
 
-    /** The number that is given, or else this one. */
     int perSandbox(final int otherwise) {
         return given(perSandbox, otherwise);
     }
 
-    /** The mode that is given, or else this one. */
     BookingMode bookings(final BookingMode otherwise) {
         return bookings == null
                 ? otherwise
                 : Choices.find(BookingMode.class, bookings).orElseThrow();
     }
 
-    /** Throws one line, before anything is changed, where the cell cannot take what is given. */
+    /** Throws, before any change, if an option needs a higher feature level. */
     void checkLevel(final AdminSession cell) {
         if (bookings != null) {
             cell.checkBookings("--bookings");
@@ -140,7 +138,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         }
     }
 
-    /** The settings with what is given in the place of theirs. */
+    /** Returns the base settings with the given options applied. */
     FunctionSettings laidOn(final FunctionSettings base) {
         return base.with(
                 s -> {
@@ -163,7 +161,6 @@ final class FunctionSettingsOptions extends SettingOptions {
         return value == null ? otherwise : value == NONE ? none : value;
     }
 
-    /** Throws one line for what is out of range. */
     void check() {
         Checks.check(
                 bookings == null || Choices.find(BookingMode.class, bookings).isPresent(),
@@ -199,9 +196,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         }
     }
 
-    /**
-     * Workers run elsewhere: a path that is relative to this directory would mean nothing to them.
-     */
+    /** Makes the jar's path absolute, because workers run in another directory. */
     private static String absolute(final String code) {
         final int hash = code.indexOf('#');
         final Path jar;
@@ -213,7 +208,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         return (Files.exists(jar) ? jar.toAbsolutePath() : jar) + code.substring(hash);
     }
 
-    /** With the content of the jar where that can be read here, so that new content counts. */
+    /** Adds the jar's digest if the jar is readable here, so that a changed jar is detected. */
     private static String withContent(final String absolute) {
         final Path jar = Path.of(absolute.substring(0, absolute.indexOf('#')));
         if (!Files.isRegularFile(jar) || !Files.isReadable(jar)) {
@@ -227,7 +222,7 @@ final class FunctionSettingsOptions extends SettingOptions {
         }
     }
 
-    /** A number from 0, or {@code none}. */
+    /** Parses a non-negative number or {@code none}. */
     static final class NumberOrNone implements ITypeConverter<Long> {
         @Override
         public Long convert(final String text) {

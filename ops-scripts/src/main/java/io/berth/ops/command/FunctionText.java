@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A function's settings and state as text for people. The keys are those of its JSON report. */
+/** Formats the JSON report of a function as text. */
 final class FunctionText {
     private static final int DIGEST_DIGITS = 12;
 

@@ -29,9 +29,7 @@ final class FunctionUpdate {
     private final Function<FunctionInfo, Manifest> manifests;
     private final Output output;
 
-    /**
-     * @param manifests returns null if the manifest of a function cannot be read.
-     */
+    /** {@code manifests} returns null if a function's manifest cannot be read. */
     FunctionUpdate(
             final AdminSession cell,
             final FunctionSettingsOptions given,
@@ -72,9 +70,7 @@ final class FunctionUpdate {
                 : kept;
     }
 
-    /**
-     * @param plan derives the new settings from the current ones; it may run several times.
-     */
+    /** Derives the new settings from the current ones with {@code plan}, which may be retried. */
     Map<String, Object> set(
             final String tenant,
             final String name,

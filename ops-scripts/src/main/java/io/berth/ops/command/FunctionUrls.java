@@ -18,9 +18,7 @@ final class FunctionUrls {
     private final FunctionVersions read;
     private final String frontEnd;
 
-    /**
-     * @param endpoint the address of a front end; null selects that of the local cluster, if any.
-     */
+    /** {@code endpoint} is a front end's address; null selects the local cluster's, if any. */
     FunctionUrls(
             final ConnectOptions connection, final FunctionVersions read, final String endpoint) {
         this.connection = connection;

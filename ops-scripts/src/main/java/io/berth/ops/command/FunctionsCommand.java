@@ -54,7 +54,6 @@ public final class FunctionsCommand {
     private static final String CODE =
             "The code: a directory, zip, jar or script, at most 50 MB zipped and 250 MB unpacked.";
 
-    /** {@code berth functions create}. */
     @Command(
             name = "create",
             description = {
@@ -127,7 +126,6 @@ public final class FunctionsCommand {
         }
     }
 
-    /** {@code berth functions set}. */
     @Command(
             name = "set",
             description = {
@@ -174,14 +172,12 @@ public final class FunctionsCommand {
         }
     }
 
-    /** {@code berth functions update}. */
     @Command(
             name = "update",
             description =
                     "Changes the given settings of a function; the same as 'berth functions set'.")
     static final class UpdateCommand extends SetCommand {}
 
-    /** {@code berth functions list}. */
     @Command(
             name = "list",
             description = "Lists all functions with their sandboxes and calls in flight.")
@@ -253,7 +249,6 @@ public final class FunctionsCommand {
         }
     }
 
-    /** {@code berth functions describe}. */
     @Command(
             name = "describe",
             description = "Shows a function's code, limits, state, versions, aliases and URLs.")
@@ -318,7 +313,7 @@ public final class FunctionsCommand {
             }
         }
 
-        /** Bookings come with feature level 2, whose leaders all explain calls. */
+        /** Returns why calls are queued. Only leaders with bookings (feature level 2) are asked. */
         private static RejectReason waitCause(final AdminSession cell, final FunctionInfo found) {
             final List<ExplainedCall> calls =
                     found.queued() == 0 || found.bookings() == null
@@ -332,7 +327,7 @@ public final class FunctionsCommand {
                     .orElse(RejectReason.NONE);
         }
 
-        /** A caller gets the rest, as does whoever can't reach the nodes by TCP. */
+        /** Adds the manifest if it can be read, which needs TCP and an owner's rights. */
         private Map<String, Object> withManifest(final FunctionInfo found) {
             final Map<String, Object> report = Reports.of(found);
             if (found.settings().kind() == SandboxKind.PROCESS) {
@@ -353,7 +348,6 @@ public final class FunctionsCommand {
         }
     }
 
-    /** {@code berth functions delete}. */
     @Command(
             name = "delete",
             description =
@@ -375,7 +369,7 @@ public final class FunctionsCommand {
         }
     }
 
-    /** For reports of changes, which do without a manifest that cannot be read: it is null then. */
+    /** Returns a manifest lookup for change reports. It yields null if a manifest is unreadable. */
     static Function<FunctionInfo, Manifest> manifests(final ConnectOptions connection) {
         return function -> {
             try {

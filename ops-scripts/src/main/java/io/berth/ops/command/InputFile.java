@@ -7,15 +7,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Files that are taken as they are, and whole. */
+/** Reads a whole input as bytes, up to a size limit. */
 final class InputFile {
     private InputFile() {}
 
-    /**
-     * Reads a file or pipe, of a longer one no more than shows that it is.
-     *
-     * @param what names the content in the message, such as "a payload".
-     */
+    /** Reads a file or pipe. {@code what} names the content in errors, such as "a payload". */
     static byte[] read(final Path file, final int mostBytes, final String what) {
         final byte[] bytes;
         final long length;
@@ -34,7 +30,7 @@ final class InputFile {
         return bytes;
     }
 
-    /** The same for standard input. */
+    /** Reads standard input. */
     static byte[] readInput(final int mostBytes, final String what) {
         try {
             final byte[] bytes = System.in.readNBytes(mostBytes + 1);

@@ -40,7 +40,6 @@ public final class InvocationsCommand {
                         "Id of the invocation, as 'berth invocations list' and the client library show it.")
         private String text;
 
-        /** The id as a number. */
         long id;
 
         @Override
@@ -53,12 +52,11 @@ public final class InvocationsCommand {
             }
         }
 
-        /** The id as it is shown. */
         final String name() {
             return Long.toUnsignedString(id);
         }
 
-        /** The invocation, which must be open. */
+        /** Returns the invocation, or throws if it is not open. */
         final InvocationInfo find(final AdminSession cell) {
             final InvocationInfo found = cell.describeInvocation(id);
             if (found == null) {
@@ -77,7 +75,6 @@ public final class InvocationsCommand {
         }
     }
 
-    /** {@code berth invocations list}. */
     @Command(
             name = "list",
             description =
@@ -110,7 +107,7 @@ public final class InvocationsCommand {
                             .toList();
             for (final HeldCallsInfo one : held) {
                 out.printf(
-                        "client %s holds back %d more, over all its functions, as it last reported%n",
+                        "client %s last reported %d more calls queued locally, for all functions%n",
                         Long.toUnsignedString(one.clientId()), one.calls());
             }
             final Map<String, Object> report = new LinkedHashMap<>();
@@ -181,7 +178,6 @@ public final class InvocationsCommand {
         }
     }
 
-    /** {@code berth invocations describe}. */
     @Command(
             name = "describe",
             description =
@@ -193,7 +189,6 @@ public final class InvocationsCommand {
         }
     }
 
-    /** {@code berth invocations cancel}. */
     @Command(
             name = "cancel",
             description = {
@@ -244,7 +239,7 @@ public final class InvocationsCommand {
             return report;
         }
 
-        /** Between the look and the cancel it may have been placed. */
+        /** Also notes the worker, as the call may have been placed just before the cancellation. */
         private boolean hasEnded(final InvocationInfo now) {
             if (now != null && !now.worker().isEmpty()) {
                 worker = now.worker();

@@ -118,7 +118,7 @@ public final class InvokeCommand extends ReportingCommand {
         } else if (answer.result().length > 0) {
             out.writeBytes(answer.result());
             Checks.resultWritten(
-                    out); // before the line end: a reader such as grep -q may leave without it
+                    out); // before the newline, since a reader such as grep -q may exit early
             out.println();
         }
         output.tell(answer.logTail());

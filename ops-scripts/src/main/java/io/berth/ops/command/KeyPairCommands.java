@@ -26,13 +26,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands within {@code berth keys}. */
+/** The subcommands of {@code berth keys}. */
 final class KeyPairCommands {
     private static final String KEY = "The public key, as 'berth keys make' printed it.";
 
     private KeyPairCommands() {}
 
-    /** What is wrong with what the user gave is a wrong use. */
+    /** Converts an exception caused by invalid input into a {@link UserError}. */
     private static <T> T given(final Supplier<T> value) {
         try {
             return value.get();
@@ -55,7 +55,6 @@ final class KeyPairCommands {
         return report;
     }
 
-    /** {@code berth keys make}. */
     @Command(
             name = "make",
             description = {
@@ -96,7 +95,7 @@ final class KeyPairCommands {
 
         abstract KeyOrder order();
 
-        /** One line on what holds now. */
+        /** Returns the message to print after the change. */
         abstract String outcome();
 
         @Override
@@ -118,7 +117,6 @@ final class KeyPairCommands {
         }
     }
 
-    /** {@code berth keys add}. */
     @Command(
             name = "add",
             description = {
@@ -175,7 +173,6 @@ final class KeyPairCommands {
         }
     }
 
-    /** {@code berth keys rotate}. */
     @Command(
             name = "rotate",
             description = {
@@ -200,7 +197,6 @@ final class KeyPairCommands {
         }
     }
 
-    /** {@code berth keys withdraw}. */
     @Command(
             name = "withdraw",
             description =
@@ -223,7 +219,6 @@ final class KeyPairCommands {
         }
     }
 
-    /** {@code berth keys list}. */
     @Command(
             name = "list",
             description = "Lists the cluster's public keys, and shows whether a key is required.")
@@ -254,7 +249,6 @@ final class KeyPairCommands {
         }
     }
 
-    /** {@code berth keys require}. */
     @Command(
             name = "require",
             description = {

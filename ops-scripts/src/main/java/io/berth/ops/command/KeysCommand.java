@@ -67,7 +67,7 @@ public final class KeysCommand extends WritingCommand {
         out.println("and in " + KeyFiles.nodesFile(directory) + ", for every node");
     }
 
-    /** A --dir before a command would go unheard, and another cell would be changed. */
+    /** Rejects options before the subcommand: an ignored --dir would change the wrong cluster. */
     static final class CommandFirst implements IParameterPreprocessor {
         @Override
         public boolean preprocess(

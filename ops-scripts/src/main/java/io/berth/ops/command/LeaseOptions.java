@@ -5,7 +5,7 @@ import io.berth.ops.CheckFailed;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** What {@code berth policy set} says of the lease of workers. */
+/** The option of {@code berth policy set} for the workers' lease. */
 final class LeaseOptions extends SettingOptions {
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
@@ -17,11 +17,7 @@ final class LeaseOptions extends SettingOptions {
                             + "From berth.cell.lease (2500ms) to 30s.")
     private Duration lease;
 
-    /**
-     * The lease that is given; throws one line where the cell cannot have it.
-     *
-     * @param now null: the cell is below feature level 2.
-     */
+    /** Validates and returns the requested lease. {@code now} is null below feature level 2. */
     Duration wanted(final PolicyInfo.Lease now) {
         if (now == null) {
             throw new CheckFailed("--lease needs feature level 2: see berth cluster status");

@@ -170,7 +170,7 @@ public final class LogsCommand extends ReportingCommand {
         }
     }
 
-    /** Whether to go on: a reader such as {@code head} may have had enough. */
+    /** Waits one interval. Returns false on interrupt, or if the output pipe was closed. */
     private boolean pause() {
         return !Await.until(
                 INTERVAL,

@@ -20,7 +20,7 @@ public final class MegabytesConverter implements ITypeConverter<Integer> {
         return (int) megabytes;
     }
 
-    /** The same for options of type {@code long}. */
+    /** Reads a size for an option of type {@code long}. */
     public static final class OfLong implements ITypeConverter<Long> {
         @Override
         public Long convert(final String text) {

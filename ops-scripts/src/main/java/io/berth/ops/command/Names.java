@@ -3,7 +3,7 @@ package io.berth.ops.command;
 import io.berth.ops.Output;
 import io.berth.wire.NameText;
 
-/** Names of tenants, functions and workers on the command line, and those that a cell has. */
+/** Validates the names of tenants, functions and workers. */
 final class Names {
     private Names() {}
 
@@ -21,7 +21,7 @@ final class Names {
         warn(output, "tenant", name, NameText.tenantFault(name));
     }
 
-    /** Warns of a stored name that no new one may have. @param fault null: nothing to say. */
+    /** Warns about an existing name that is no longer allowed, unless {@code fault} is null. */
     static void warn(
             final Output output, final String what, final String name, final String fault) {
         if (fault != null) {

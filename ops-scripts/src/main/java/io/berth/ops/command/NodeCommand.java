@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({NodeCommand.InitCommand.class, HelpCommand.class})
 public final class NodeCommand {
-    /** {@code berth node init}. */
     @Command(
             name = "init",
             description = {

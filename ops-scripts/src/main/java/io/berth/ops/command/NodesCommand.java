@@ -4,7 +4,7 @@ import io.berth.ops.cluster.ClusterNodes;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 
-/** A command about the running nodes of a cell, local or by address. */
+/** A command that acts on the running nodes of a local or remote cluster. */
 abstract class NodesCommand extends ReportingCommand {
     @Mixin private ConnectOptions connection;
 
@@ -21,6 +21,6 @@ abstract class NodesCommand extends ReportingCommand {
         writeJson(handle(connection.nodes()));
     }
 
-    /** Does it, and says what came of it. @return the same as a report. */
+    /** Runs the command, prints the result and returns it as a JSON report. */
     abstract Map<String, ?> handle(ClusterNodes cluster);
 }

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** What {@code berth policy set} says of payloads. */
+/** The option of {@code berth policy set} for the maximum payload size. */
 final class PayloadOptions extends SettingOptions {
     private static final Pattern SIZE =
             Pattern.compile("(\\d{1,10}(?:\\.\\d{1,6})?)\\s*(?:([km])i?)?b?");
@@ -28,7 +28,7 @@ final class PayloadOptions extends SettingOptions {
         return bytesOf(size);
     }
 
-    /** Throws one line for what is no size, or above the limit. */
+    /** Parses a size, and throws if it is invalid or above the limit. */
     static int bytesOf(final String text) {
         final Matcher parts = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
         final String allowed =

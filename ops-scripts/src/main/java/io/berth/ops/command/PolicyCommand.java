@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({PolicyCommand.ShowCommand.class, PolicyCommand.SetCommand.class, HelpCommand.class})
 public final class PolicyCommand {
-    /** {@code berth policy show}. */
     @Command(name = "show", description = "Shows the current policy and the evacuated zones.")
     static final class ShowCommand extends CellCommand {
         @Override
@@ -30,7 +29,6 @@ public final class PolicyCommand {
         }
     }
 
-    /** {@code berth policy set}. */
     @Command(
             name = "set",
             description =
@@ -68,7 +66,7 @@ public final class PolicyCommand {
             checkFeatureLevel();
         }
 
-        /** A node that does not know the level would end. */
+        /** Throws unless all nodes support the level, because a node that does not would exit. */
         private void checkFeatureLevel() {
             if (featureLevel != null) {
                 final String obstacle = levels().obstacle(featureLevel);
@@ -90,7 +88,7 @@ public final class PolicyCommand {
                 throw new CheckFailed(
                         "--max-payload needs feature level 2: see berth cluster status");
             }
-            // What can be refused comes first, so that a refusal leaves everything as it was.
+            // Validate everything first, so that an invalid option changes nothing.
             final Duration wantedLease = lease.isGiven() ? lease.wanted(known.lease()) : null;
             final StorageSettings wantedStorage =
                     storage.isGiven() ? storage.changed(known.storage()) : null;

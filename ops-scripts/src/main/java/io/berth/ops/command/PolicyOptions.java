@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** What {@code berth policy set} changes of how the cell decides. */
+/** The options of {@code berth policy set} for placement and scheduling. */
 public final class PolicyOptions extends SettingOptions {
     private static final Duration SHORTEST = Duration.ofMillis(1);
     private static final Duration LONGEST_PERIOD = Duration.ofHours(1);
@@ -102,7 +102,6 @@ public final class PolicyOptions extends SettingOptions {
             description = "How long a suspect worker is avoided, 1ms to 24h.")
     private Duration suspectFor;
 
-    /** Throws one line for what is out of range. */
     void check() {
         placement();
         keepAlive();
@@ -137,7 +136,7 @@ public final class PolicyOptions extends SettingOptions {
         return choice("--keep-alive", keepAlive, KeepAlivePolicy.class);
     }
 
-    /** The one of that name; null where none is given. */
+    /** Returns the constant with this name, or null if the name is null. */
     private static <E extends Enum<E>> E choice(
             final String option, final String name, final Class<E> type) {
         return name == null
@@ -151,7 +150,7 @@ public final class PolicyOptions extends SettingOptions {
                                                         option, Choices.names(type), name)));
     }
 
-    /** The settings with what is given in the place of theirs. */
+    /** Returns the current settings with the given options applied. */
     PolicySettings changed(final PolicySettings now) {
         return now.with(
                 s -> {
@@ -171,7 +170,7 @@ public final class PolicyOptions extends SettingOptions {
                 });
     }
 
-    /** For the help. */
+    /** The placement policies, as listed in the help. */
     public static final class Placements implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -179,7 +178,7 @@ public final class PolicyOptions extends SettingOptions {
         }
     }
 
-    /** For the help. */
+    /** The keep-alive policies, as listed in the help. */
     public static final class KeepAlives implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

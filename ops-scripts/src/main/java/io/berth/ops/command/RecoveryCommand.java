@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command about the data of nodes: of a whole cell, or of the one node on this host. */
+/** A command that acts on the stored data of a whole cluster, or of the node on this host. */
 abstract class RecoveryCommand extends ReportingCommand {
     @Mixin ConnectOptions connection;
 
@@ -35,23 +35,23 @@ abstract class RecoveryCommand extends ReportingCommand {
         writeJson(onHost(host));
     }
 
-    /** Throws one line where an option is out of range. */
+    /** Validates the options, and throws {@link UserError} if one is invalid. */
     void check() {}
 
-    /** Does it for a cell. @return the report. */
+    /** Runs the command on a whole cluster and returns the report. */
     abstract Map<String, ?> onCell();
 
-    /** Does it for one node. @return the report. */
+    /** Runs the command on this host's node and returns the report. */
     abstract Map<String, ?> onHost(NodeHost host);
 
-    /** For what needs the files of all nodes. */
+    /** Returns the local cluster. Throws if the cluster is remote or is being resized. */
     final LocalCluster localCluster() {
         final LocalCluster cluster = anyLocalCluster();
         ClusterResize.requireNone(cluster.directory());
         return cluster;
     }
 
-    /** As {@link #localCluster}, also in the middle of a resize. */
+    /** Returns the local cluster, even during a resize. */
     final LocalCluster anyLocalCluster() {
         if (!connection.isLocal()) {
             throw new UserError(

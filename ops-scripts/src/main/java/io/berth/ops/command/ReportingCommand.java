@@ -30,7 +30,7 @@ public abstract class ReportingCommand extends WritingCommand {
             final OutputStream nowhere = OutputStream.nullOutputStream();
             writeTo(new Output(jsonReplacesText() ? new PrintStream(nowhere) : err, err));
         } else {
-            // Fail before long work, not after it.
+            // Check the report file now, rather than fail after a long run.
             JsonReport.checkWritable(json);
         }
         execute();
@@ -40,8 +40,8 @@ public abstract class ReportingCommand extends WritingCommand {
     protected abstract void execute();
 
     /**
-     * Whether the text is dropped when JSON takes standard output. Otherwise the text, which may
-     * show progress, moves to standard error.
+     * Returns whether the text is dropped when JSON goes to standard output. Otherwise the text,
+     * which may show progress, moves to standard error.
      */
     protected boolean jsonReplacesText() {
         return false;

@@ -8,7 +8,6 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code berth cluster resize}. */
 @Command(
         name = "resize",
         description = {
@@ -47,7 +46,7 @@ final class ResizeCommand extends RecoveryCommand {
 
     @Override
     Map<String, ?> onCell() {
-        Checks.check(transfer == null, "--transfer goes with --config");
+        Checks.check(transfer == null, "--transfer requires --config");
         return new ClusterResize(anyLocalCluster(), nodes, out::println).run();
     }
 }

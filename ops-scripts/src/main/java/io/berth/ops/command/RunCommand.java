@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "  curl \"$(berth run ./service --url)\""
         })
 public final class RunCommand extends ReportingCommand {
-    /** Beyond the time limit of the run: for fetching and starting. */
+    /** The time added to the function's timeout for fetching code and starting a sandbox. */
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
     @Parameters(
@@ -116,7 +116,7 @@ public final class RunCommand extends ReportingCommand {
         function.title(); // Rejects an invalid name before anything starts.
         aside = new Output(output.err(), output.err());
         if (!connection.isGiven()) {
-            // A trial must not replace a function of a cell that only a variable names.
+            // Ignore BERTH_INGRESS, so a trial run cannot replace a function in production.
             connection.typedOnly();
         }
         try (Cleanup last = new Cleanup("berth-run-end", this::tellOfCell)) {
@@ -132,7 +132,7 @@ public final class RunCommand extends ReportingCommand {
         }
     }
 
-    /** One that Lambda's clients can say, too. */
+    /** Derives a function name from the path, using only characters that Lambda clients accept. */
     static String nameOf(final Path code) {
         final Path file = code.toAbsolutePath().normalize().getFileName();
         final String whole = file == null ? "" : file.toString();

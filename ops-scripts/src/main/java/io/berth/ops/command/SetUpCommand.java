@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** What {@code node init}, {@code worker join} and {@code front-end init} share. */
+/** The base class of {@code node init}, {@code worker join} and {@code front-end init}. */
 abstract class SetUpCommand extends WritingCommand {
     static final int NODE_PORT = 20_110;
 
@@ -55,14 +55,14 @@ abstract class SetUpCommand extends WritingCommand {
 
     private final String kind;
 
-    /** A line of the firewall. */
+    /** A firewall rule that the host needs. */
     record Opening(String protocol, String ports, String from, String use) {}
 
     SetUpCommand(final String kind) {
         this.kind = kind;
     }
 
-    /** Sets the values, has them written and says what comes next. */
+    /** Sets the values, writes the settings file and prints the next steps. */
     abstract void setUp(HostSettings settings) throws IOException;
 
     @Override
@@ -92,7 +92,7 @@ abstract class SetUpCommand extends WritingCommand {
                 : config.toAbsolutePath().normalize();
     }
 
-    /** Sets a key to a directory within that of the data. */
+    /** Sets the key to a path inside the data directory, and returns the resulting path. */
     final Path directory(final HostSettings settings, final String key, final String name) {
         return Path.of(
                 settings.set(
@@ -102,10 +102,10 @@ abstract class SetUpCommand extends WritingCommand {
     }
 
     /**
-     * Sets the HTTP address. Unless one is given, a stored address follows the address of the
-     * process: its host if that was the same, and its port if that was the default too.
+     * Sets the HTTP address. Without --http, a stored address that had the process's host moves to
+     * the new host. Its port moves too if it was the default.
      *
-     * @param former the default that went with the stored settings, or null.
+     * @param former the default HTTP address under the stored settings, or null.
      */
     String httpAddress(
             final HostSettings settings, final HostAddress former, final HostAddress now) {
@@ -132,12 +132,12 @@ abstract class SetUpCommand extends WritingCommand {
         }
     }
 
-    /** Before anything is made. */
+    /** Throws if stored values would change without --update. Call it before creating files. */
     final void checkChanges(final HostSettings settings) {
         Checks.check(
                 update || settings.changes().isEmpty(),
                 file()
-                        + " has other values; --update sets "
+                        + " has different values; --update sets "
                         + String.join(", ", settings.changes()));
     }
 
@@ -166,7 +166,7 @@ abstract class SetUpCommand extends WritingCommand {
                 .print(out);
     }
 
-    /** From which the kernel gives ports to sockets that ask for none. */
+    /** Returns the kernel's range of ephemeral ports. */
     static String ephemeralPorts() {
         try (BufferedReader range =
                 Files.newBufferedReader(Path.of("/proc/sys/net/ipv4/ip_local_port_range"))) {
@@ -195,7 +195,7 @@ abstract class SetUpCommand extends WritingCommand {
                         + (config == null ? "" : " " + quoted(file())));
     }
 
-    /** As one word of a shell. */
+    /** Quotes the text as one shell word. */
     static String quoted(final Object word) {
         final String text = word.toString();
         return text.matches("[\\w./:,=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -8,13 +8,13 @@ import java.util.Objects;
 
 /** Reports what a command changed: each setting with its new and its previous value. */
 final class SettingChanges {
-    /** The settings of a tenant, by the keys of its report. */
+    /** The keys in a tenant's report that are settings. */
     static final List<String> TENANT =
             List.of("concurrencyLimit", "weight", "maxQueued", "memoryQuotaMb", "codeQuotaMb");
 
     private SettingChanges() {}
 
-    /** A line for each of the keys whose values differ; one line where none does. */
+    /** Returns a line for each key whose value changed, or "nothing changed". */
     static List<String> between(
             final Map<String, Object> before,
             final Map<String, Object> after,

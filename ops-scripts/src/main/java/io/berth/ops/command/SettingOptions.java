@@ -4,11 +4,11 @@ import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Options of which each changes one setting, and leaves it where it is not given. */
+/** A group of options that each change one setting. An omitted option changes nothing. */
 abstract class SettingOptions {
     @Spec private CommandSpec spec;
 
-    /** Whether any of them is given. */
+    /** Returns whether any option of this group was given. */
     final boolean isGiven() {
         return spec.options().stream().anyMatch(option -> option.getValue() != null);
     }

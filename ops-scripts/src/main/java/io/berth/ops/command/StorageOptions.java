@@ -5,7 +5,7 @@ import io.berth.ops.CheckFailed;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** What {@code berth policy set} says of snapshots and of the log on disk. */
+/** The options of {@code berth policy set} for snapshots and Raft log retention. */
 final class StorageOptions extends SettingOptions {
     private static final long MAX_MB = 1 << 20;
 
@@ -42,9 +42,7 @@ final class StorageOptions extends SettingOptions {
                 "--snapshot-interval is 1m to 168h");
     }
 
-    /**
-     * @param now null: the cell is below feature level 2.
-     */
+    /** Applies the options to the current settings, which are null below feature level 2. */
     StorageSettings changed(final StorageSettings now) {
         if (now == null) {
             throw new CheckFailed(

@@ -23,7 +23,6 @@ public final class TenantsCommand {
         return megabytes == 0 ? "none" : megabytes + " MB";
     }
 
-    /** {@code berth tenants list}. */
     @Command(
             name = "list",
             description = "Lists tenants with their limits, weights and invocations in flight.")
@@ -60,7 +59,6 @@ public final class TenantsCommand {
         }
     }
 
-    /** {@code berth tenants set}. */
     @Command(
             name = "set",
             description = "Creates a tenant, or changes the given limits and keeps the others.")

@@ -86,7 +86,7 @@ final class VersionCommands {
             return report;
         }
 
-        /** Only the cluster knows whether its table of aliases has room. */
+        /** Points the alias at the version. If the cluster rejects that, deletes a new version. */
         private void pointAt(final AdminSession cell, final int version, final boolean isNew) {
             final FunctionVersions read = read(cell, function);
             final Runnable step = () -> point(cell, read, alias, Route.to(version));
@@ -193,7 +193,7 @@ final class VersionCommands {
             } else if (former == null || former.provisioned() == 0) {
                 point(cell, before, alias, route);
             } else {
-                // An alias can go to $LATEST only without provisioned sandboxes.
+                // Deprovision first: an alias with provisioned sandboxes cannot point at $LATEST.
                 provision(cell, before);
                 final FunctionVersions read = read(cell, function);
                 finishOrUndo(
@@ -204,7 +204,7 @@ final class VersionCommands {
             }
         }
 
-        /** Route and sandboxes are two changes. Neither is made if the other would be refused. */
+        /** Validates both the route and the provisioning before either change is made. */
         private void checkBothSteps(final AdminSession cell, final FunctionVersions read) {
             checkRoute(read, route);
             checkProvisioned(route, provisioned);
@@ -335,7 +335,7 @@ final class VersionCommands {
                     .forEach(out::println);
         }
 
-        /** Workers refuse a jar that was overwritten: the function would not start any more. */
+        /** Throws if the jar was overwritten, because workers would refuse to load it. */
         private static void checkJar(final String code) {
             final String content = CodeContent.in(code);
             final String jar = code.substring(0, Math.max(0, code.lastIndexOf('#')));
@@ -347,17 +347,16 @@ final class VersionCommands {
                                     + " was overwritten; restore the previous jar first");
                 }
             } catch (final IOException
-                    | InvalidPathException ignored) { // It may be on the workers alone.
+                    | InvalidPathException ignored) { // The jar may exist only on the workers.
             }
         }
     }
 
     /**
-     * Runs the second step of a command, and undoes the first if the second is refused. The first
-     * stays, and the message says so, if the second got no response or somebody else has changed
-     * the function.
+     * Runs a command's second step, and undoes the first if the second is rejected. If the second
+     * times out or the function was changed concurrently, the first stays and the error says so.
      *
-     * @param undo must depend on the revision that was read after the first step.
+     * @param undo must be conditional on the revision that was read after the first step.
      */
     private static void finishOrUndo(
             final AdminSession cell,
@@ -368,7 +367,7 @@ final class VersionCommands {
             second.run();
         } catch (final CheckFailed ex) {
             if (ex.getCause() instanceof AdminException || !isUndone(cell, undo)) {
-                throw new CheckFailed(ex.getMessage() + "; " + firstDone + " nevertheless", ex);
+                throw new CheckFailed(ex.getMessage() + "; however, " + firstDone, ex);
             }
             throw ex;
         }

@@ -15,13 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Versions, weights and aliases as people type and read them. */
+/** Parses and formats versions, weights and aliases. */
 final class VersionText {
     private static final Pattern TARGET =
             Pattern.compile(
                     "(?i)(?:v?([1-9][0-9]{0,8})|\\$?latest)(?:=([0-9]{1,3}(?:\\.[0-9]{1,4})?)(%?))?");
 
-    /** A millionth is this decimal place of a percentage. */
+    /** The decimal places of a percentage. Weights are stored in millionths. */
     private static final int PLACES = 4;
 
     private static final int REST = -1;
@@ -36,7 +36,7 @@ final class VersionText {
                 "an alias name must have 1 to 128 letters, digits, '-' or '_', and must not be a number");
     }
 
-    /** Such as {@code 3}, {@code latest}, {@code 1 2=10%} or {@code 1=90,2=10}. */
+    /** Parses a route such as {@code 3}, {@code latest}, {@code 1 2=10%} or {@code 1=90,2=10}. */
     static Route route(final List<String> words) {
         final List<Target> targets =
                 Stream.of(String.join(" ", words).strip().split("[\\s,]+", -1))
@@ -63,7 +63,7 @@ final class VersionText {
         if (form.group(2) == null) {
             return new Target(version, REST);
         }
-        // Lambda writes a tenth as 0.1.
+        // A fraction without % is ambiguous, because 0.1 means 10% in Lambda.
         Checks.check(
                 !form.group(2).contains(".") || !form.group(3).isEmpty(),
                 "weights are percentages: write 10% for a tenth, 0.1% for a thousandth");
@@ -97,7 +97,7 @@ final class VersionText {
                 + (alias.provisioned() == 0 ? "" : ", " + alias.provisioned() + " provisioned");
     }
 
-    /** Null: it is not known. */
+    /** Returns when the version or alias last changed, or null if that is unknown. */
     static String since(final Qualifier one) {
         return one.changedAtNs() == 0
                 ? null

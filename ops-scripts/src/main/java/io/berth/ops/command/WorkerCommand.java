@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({WorkerCommand.JoinCommand.class, HelpCommand.class})
 public final class WorkerCommand {
-    /** {@code berth worker join}. */
     @Command(
             name = "join",
             description = {

@@ -34,7 +34,6 @@ public final class WorkersCommand {
         }
     }
 
-    /** {@code berth workers list}. */
     @Command(
             name = "list",
             description =
@@ -48,7 +47,6 @@ public final class WorkersCommand {
         }
     }
 
-    /** {@code berth workers drain}. */
     @Command(
             name = "drain",
             description = {
@@ -68,7 +66,6 @@ public final class WorkersCommand {
         }
     }
 
-    /** {@code berth workers undrain}. */
     @Command(
             name = "undrain",
             description = "Returns a drained worker to service, unless its zone is evacuated.")
@@ -87,7 +84,6 @@ public final class WorkersCommand {
         }
     }
 
-    /** {@code berth workers forget}. */
     @Command(
             name = "forget",
             description = {

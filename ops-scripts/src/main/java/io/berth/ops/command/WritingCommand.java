@@ -3,20 +3,20 @@ package io.berth.ops.command;
 import io.berth.ops.Output;
 import java.io.PrintStream;
 
-/** A command that writes. */
+/** A command that prints output. */
 public abstract class WritingCommand implements Runnable {
-    /** Where results go. */
+    /** The stream for results. */
     protected PrintStream out;
 
-    /** The same, with errors and progress. */
+    /** The streams for results, errors and progress. */
     protected Output output;
 
-    /** Names the cell that is about to be changed; apart from the results, which programs read. */
+    /** Prints which cluster will be changed, to standard error because programs parse results. */
     protected final void nameCell(final String name) {
         output.err().println("cluster: " + name);
     }
 
-    /** Says where it writes, before it runs. */
+    /** Sets the output streams. Must be called before the command runs. */
     public final void writeTo(final Output target) {
         output = target;
         out = target.out();

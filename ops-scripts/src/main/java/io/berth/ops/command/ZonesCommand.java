@@ -29,7 +29,6 @@ public final class ZonesCommand {
         }
     }
 
-    /** {@code berth zones evacuate}. */
     @Command(
             name = "evacuate",
             description = {
@@ -47,7 +46,6 @@ public final class ZonesCommand {
         }
     }
 
-    /** {@code berth zones restore}. */
     @Command(
             name = "restore",
             description =

@@ -1,5 +1,5 @@
 /**
- * One class for each command: options and their ranges, nothing else; small ones stand in that of
- * their group. What a command does is in a tool that takes a {@link java.io.PrintStream}.
+ * The commands: one class each, with small ones nested in their group. They declare and validate
+ * options, and delegate the work to tools in other packages.
  */
 package io.berth.ops.command;
