@@ -3,7 +3,7 @@ package io.berth.ops.doctor;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Limits of the control group of this process, of either version. */
+/** Reads the limits of this process's cgroup (v1 or v2). */
 final class Cgroup {
     private static final String ROOT = "/sys/fs/cgroup";
     private static final long UNLIMITED = 1L << 60;
@@ -33,7 +33,7 @@ final class Cgroup {
         return path;
     }
 
-    /** Of this group or the nearest above it that has the file. */
+    /** Reads a file of this cgroup, or of the nearest ancestor that has it. */
     private Optional<String> text(final String controller, final String file) {
         if (!unified) {
             final Optional<String> own =
@@ -61,7 +61,7 @@ final class Cgroup {
         return "";
     }
 
-    /** Processors' worth of time; negative: no quota. */
+    /** Returns the CPU quota in CPUs, or -1 if there is none. */
     double cpuQuota() {
         if (unified) {
             final String[] max = text("cpu", "cpu.max").orElse("max").split("\\s+");
@@ -74,7 +74,7 @@ final class Cgroup {
         return quota < 0 ? -1 : quota / period;
     }
 
-    /** Periods in which the quota was used up before their end; 0: none, or not told. */
+    /** Returns the number of periods in which the cgroup was throttled, or 0 if unknown. */
     long throttledPeriods() {
         final Optional<String> stat = text("cpu", "cpu.stat");
         if (stat.isPresent()) {
@@ -87,7 +87,7 @@ final class Cgroup {
         return 0;
     }
 
-    /** Bytes of memory; empty: no limit. */
+    /** Returns the memory limit in bytes, or empty if there is none. */
     OptionalLong memoryLimit() {
         final long limit =
                 unified
@@ -96,7 +96,7 @@ final class Cgroup {
         return limit >= UNLIMITED ? OptionalLong.empty() : OptionalLong.of(limit);
     }
 
-    /** Processes and threads; empty: no limit. */
+    /** Returns the limit on processes and threads, or empty if there is none. */
     OptionalLong taskLimit() {
         final long limit = number("pids", "pids.max", UNLIMITED);
         return limit >= UNLIMITED ? OptionalLong.empty() : OptionalLong.of(limit);

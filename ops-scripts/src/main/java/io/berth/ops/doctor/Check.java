@@ -3,24 +3,19 @@ package io.berth.ops.doctor;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/**
- * Looks at one thing, or a few that belong together.
- *
- * @param name of what it finds: short, stable.
- * @param looker finds it.
- */
+/** One check of a host. Its short, stable name labels its findings. */
 record Check(String name, Looker looker) {
-    /** Finds what there is; nothing where the host has no such thing. */
+    /** Inspects the host. Returns no findings if the check does not apply. */
     interface Looker {
         List<Finding> look(Host host, Wanted wanted);
     }
 
-    /** Of what there is once. */
+    /** Creates a check that always has exactly one finding. */
     static Check of(final String name, final BiFunction<Host, Wanted, Finding> looker) {
         return new Check(name, (host, wanted) -> List.of(looker.apply(host, wanted)));
     }
 
-    /** What it found; a check that fails itself is a warning and spoils no other. */
+    /** Runs the check. An exception becomes a warning, so that the other checks still run. */
     List<Finding> look(final Host host, final Wanted wanted) {
         List<Finding> found;
         try {

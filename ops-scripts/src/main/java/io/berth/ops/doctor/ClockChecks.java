@@ -3,7 +3,7 @@ package io.berth.ops.doctor;
 import java.util.List;
 import java.util.Set;
 
-/** How time is read, kept and waited for. */
+/** Checks the clock source, clock synchronisation and timer slack. */
 final class ClockChecks {
     private static final String SOURCE =
             "/sys/devices/system/clocksource/clocksource0/current_clocksource";
@@ -23,7 +23,7 @@ final class ClockChecks {
                 Check.of("timer slack", ClockChecks::slack));
     }
 
-    /** Every duty cycle reads the clock; those not listed ask the kernel for it. */
+    /** Every duty cycle reads the clock, and sources not in {@link #FAST} need a system call. */
     private static Finding source(final Host host, final Wanted wanted) {
         final String source = host.text(SOURCE).orElse("not reported");
         if (source.equals("not reported")) {
@@ -47,8 +47,8 @@ final class ClockChecks {
     }
 
     /**
-     * Nodes need no common clock to be right; a leader's clock that is behind the last one's stops
-     * time until it has caught up (rule 33).
+     * Correctness needs no synchronised clocks. But if a new leader's clock is behind the previous
+     * leader's, cluster time stops until that clock has caught up (rule 33).
      */
     private static Finding sync(final Host host, final Wanted wanted) {
         final List<String> keepers = host.processes(KEEPERS);
@@ -67,7 +67,7 @@ final class ClockChecks {
                 "apt install chrony, or systemctl enable --now systemd-timesyncd");
     }
 
-    /** How late the kernel may wake a thread that parks, to save interrupts. */
+    /** Checks how long the kernel may delay waking a parked thread to save interrupts. */
     private static Finding slack(final Host host, final Wanted wanted) {
         final long slackNs = host.number("/proc/self/timerslack_ns").orElse(-1);
         if (slackNs < 0) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which processors there are and what part of them this process gets. */
+/** Checks the host's CPUs and this process's share of them. */
 final class CpuChecks {
     private static final String CPUS = "/sys/devices/system/cpu/";
     private static final double MAX_STOLEN = 0.01;
@@ -38,10 +38,7 @@ final class CpuChecks {
         return cores.size();
     }
 
-    /**
-     * The threads on which the node's processors depend, and one for all that are not on the path
-     * of a message.
-     */
+    /** Checks for a core per thread on the message path, plus a spare if those threads spin. */
     private static Finding cores(final Host host, final Wanted wanted) {
         final List<Integer> allowed = allowed(host);
         final int physical = physicalCores(host, allowed);
@@ -138,7 +135,7 @@ final class CpuChecks {
                 how);
     }
 
-    /** Of a virtual machine: time in which it wanted to run and was not let. */
+    /** Checks steal time, during which the hypervisor did not run this virtual machine. */
     private static Finding stolen(final Host host, final Wanted wanted) {
         final String[] fields = host.field("/proc/stat", "cpu").orElse("").split("\\s+");
         if (fields.length < 8) {

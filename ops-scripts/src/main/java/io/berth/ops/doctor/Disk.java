@@ -3,20 +3,15 @@ package io.berth.ops.doctor;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What can only be found out by using a disk; replaced in tests. */
+/** The checks' access to a real disk, which tests replace. */
 interface Disk {
-    /** Bytes that this process may still write where the directory is. */
     long usableBytes(Path directory) throws IOException;
 
-    /** Size of the file system the directory is on. */
+    /** Returns the size of the directory's file system. */
     long totalBytes(Path directory) throws IOException;
 
     boolean isWritable(Path directory);
 
-    /**
-     * Writes small records to a new file and forces each to the disk.
-     *
-     * @return how long each took, in nanoseconds, sorted.
-     */
+    /** Writes and syncs small records in a new file. Returns the sorted times in nanoseconds. */
     long[] syncTimesNs(Path directory) throws IOException;
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Where the log is written. */
+/** Checks the disk that holds the Raft log. */
 final class DiskChecks {
     private static final Set<String> REMOTE =
             Set.of("nfs", "nfs4", "cifs", "smb3", "9p", "fuse.sshfs");
@@ -30,7 +30,7 @@ final class DiskChecks {
                 Check.of("write-back", DiskChecks::writeBack));
     }
 
-    /** The path or the nearest above it that is there, on the host. */
+    /** Returns the path, or its nearest ancestor that exists on the host. */
     static String existing(final Host host, final Path path) {
         Path at = path.toAbsolutePath().normalize();
         while (at.getParent() != null && !host.exists(at.toString())) {
@@ -144,7 +144,7 @@ final class DiskChecks {
                 p99 <= SLOW_SYNC_NS, found, "the 99th percentile within 10 ms", how);
     }
 
-    /** Much that is written back at once makes a writer wait. */
+    /** Checks the dirty page threshold, because a large write-back stalls writers. */
     private static Finding writeBack(final Host host, final Wanted wanted) {
         final long ratio = host.number("/proc/sys/vm/dirty_background_ratio").orElse(0);
         final long bytes = host.number("/proc/sys/vm/dirty_background_bytes").orElse(0);
@@ -153,7 +153,7 @@ final class DiskChecks {
                 bytes > 0
                         ? "starts at " + Text.bytes(bytes)
                         : "starts at " + ratio + " % of the memory",
-                "vm.dirty_background_ratio at most 5: little is written back at a time",
+                "vm.dirty_background_ratio at most 5, to keep each write-back small",
                 "sysctl vm.dirty_background_ratio=5 vm.dirty_ratio=40");
     }
 }

@@ -8,7 +8,6 @@ public final class Doctor {
     private final Host host;
     private final List<Check> checks = new ArrayList<>();
 
-    /** Looks at this machine, or at one that is made up below the host's root. */
     public Doctor(final Host host) {
         this(host, new RealDisk(), JavaFacts.ofThisJvm());
     }
@@ -25,7 +24,6 @@ public final class Doctor {
         checks.addAll(DiskChecks.all(disk));
     }
 
-    /** Looks at everything. */
     public DoctorReport examine(final Wanted wanted) {
         return new DoctorReport(
                 wanted,

@@ -4,14 +4,7 @@ import io.berth.ops.cell.Reports;
 import io.berth.ops.output.Choices;
 import java.util.Map;
 
-/**
- * What one check came to.
- *
- * @param check its name.
- * @param found what is there.
- * @param wanted what would be right.
- * @param how how to set that; empty: nothing is to be done.
- */
+/** The result of one check: the value found, the value wanted, and how to set it (or empty). */
 public record Finding(String check, Level level, String found, String wanted, String how) {
     static Finding ok(final String found) {
         return new Finding("", Level.OK, found, "", "");
@@ -25,18 +18,16 @@ public record Finding(String check, Level level, String found, String wanted, St
         return new Finding("", Level.FAIL, found, wanted, how);
     }
 
-    /** Fine, or else a warning. */
     static Finding okOrWarning(
             final boolean fine, final String found, final String wanted, final String how) {
         return fine ? ok(found) : warning(found, wanted, how);
     }
 
-    /** The same, with the name of its check. */
+    /** Returns a copy that carries the check's name. */
     Finding of(final String name) {
         return new Finding(name, level, found, wanted, how);
     }
 
-    /** One line. */
     public String toLine() {
         final StringBuilder line = new StringBuilder();
         line.append(String.format("%-8s%-16s%s", Choices.nameOf(level), check, found));

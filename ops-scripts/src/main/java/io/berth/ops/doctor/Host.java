@@ -12,30 +12,27 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * The files of a host by which its kernel tells what it does. What cannot be read is absent: a
- * container hides some, and a file may go while it is read.
+ * Reads a host's kernel files, such as those in /proc and /sys. An unreadable file counts as
+ * absent, because containers hide some files and others can vanish during a read.
  */
 public final class Host {
     private static final int LONGEST_FILE = 4 << 20;
 
     private final Path root;
 
-    /**
-     * @param root {@code /} for this machine; another directory for one that is made up.
-     */
+    /** The root is {@code /} for this machine, or another directory for a fake host. */
     public Host(final Path root) {
         this.root = root;
     }
 
-    /** A file or directory of the host, by its absolute path. */
+    /** Resolves an absolute path against the host's root. */
     public Path path(final String absolute) {
         return root.resolve(absolute.startsWith("/") ? absolute.substring(1) : absolute);
     }
 
-    /** Whole content without white space at its ends; empty when it is not there. */
+    /** Returns the file's stripped content, or empty if the file is absent. */
     public Optional<String> text(final String file) {
-        // With a large buffer: the kernel gives the whole of a setting to the first read, however
-        // short, and nothing to the next.
+        // Use a large buffer: the kernel returns a setting only to the first read.
         try (FileInputStream in = new FileInputStream(path(file).toFile())) {
             return Optional.of(
                     new String(in.readNBytes(LONGEST_FILE), StandardCharsets.UTF_8).strip());
@@ -44,12 +41,10 @@ public final class Host {
         }
     }
 
-    /** Its lines; none when it is not there. */
     public List<String> lines(final String file) {
         return text(file).map(text -> text.lines().toList()).orElse(List.of());
     }
 
-    /** A file that holds one number. */
     public OptionalLong number(final String file) {
         final Optional<String> text = text(file);
         try {
@@ -61,7 +56,7 @@ public final class Host {
         }
     }
 
-    /** What follows {@code key} and a colon or white space on the first line that has it. */
+    /** Returns the value on the first line that starts with the key and a colon or space. */
     public Optional<String> field(final String file, final String key) {
         for (final String line : lines(file)) {
             if (line.startsWith(key)
@@ -74,7 +69,7 @@ public final class Host {
         return Optional.empty();
     }
 
-    /** A field of a file like {@code /proc/meminfo}, in bytes. */
+    /** Reads a field in kB from a file such as {@code /proc/meminfo}, and returns it in bytes. */
     public OptionalLong kibibytes(final String file, final String key) {
         final Optional<String> value = field(file, key);
         try {
@@ -86,7 +81,7 @@ public final class Host {
         }
     }
 
-    /** Names in a directory, sorted; none when it is not there. */
+    /** Returns the sorted names in a directory, or an empty list if it is absent. */
     public List<String> names(final String directory) {
         try (Stream<Path> entries = Files.list(path(directory))) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
@@ -99,7 +94,7 @@ public final class Host {
         return Files.exists(path(file));
     }
 
-    /** Of a file with alternatives as {@code always [madvise] never}, the one in brackets. */
+    /** Returns the bracketed choice in a file such as {@code always [madvise] never}. */
     public Optional<String> chosen(final String file) {
         final Optional<String> text = text(file);
         if (text.isEmpty()) {
@@ -110,19 +105,18 @@ public final class Host {
         return open < 0 || close < 0 ? text : Optional.of(text.get().substring(open + 1, close));
     }
 
-    /** Process ids that run a program with one of these names. */
+    /** Returns the pids of processes that run one of these programs. */
     public List<String> processes(final List<String> programs) {
         return allProcesses().stream()
                 .filter(pid -> programs.contains(text("/proc/" + pid + "/comm").orElse("")))
                 .toList();
     }
 
-    /** Arguments of a process. */
     public List<String> arguments(final String pid) {
         return List.of(text("/proc/" + pid + "/cmdline").orElse("").split("\0"));
     }
 
-    /** Process ids whose arguments have this one, as main class. */
+    /** Returns the pids of processes whose arguments include this main class. */
     public List<String> javaProcesses(final String mainClass) {
         return allProcesses().stream().filter(pid -> arguments(pid).contains(mainClass)).toList();
     }
@@ -131,7 +125,7 @@ public final class Host {
         return names("/proc").stream().filter(name -> name.matches("[0-9]+")).toList();
     }
 
-    /** The numbers of a list of processors as {@code 0-3,8}. */
+    /** Expands a CPU list such as {@code 0-3,8}. */
     static List<Integer> processors(final String list) {
         final List<Integer> numbers = new ArrayList<>();
         for (final String part : list.split(",")) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** How fast processors are and how soon they are awake. */
+/** Checks CPU frequency scaling, idle states, interrupts and the kernel version. */
 final class IdleCpuChecks {
     private static final String CPUS = "/sys/devices/system/cpu/";
     private static final int DEEPEST_US = 10;

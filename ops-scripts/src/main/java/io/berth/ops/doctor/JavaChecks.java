@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Java, the options of the nodes that run here, and where their threads may run. */
+/** Checks the Java version, and the JVM options and thread pinning of running nodes. */
 final class JavaChecks {
     private static final String MAIN_CLASS = "io.berth.node.BerthNode";
     private static final int OLDEST = 17;
@@ -31,7 +31,6 @@ final class JavaChecks {
                 "BERTH_JAVA_HOME");
     }
 
-    /** Options of the JVMs of nodes that run on this host. */
     private static List<Finding> options(final Host host, final Wanted wanted) {
         final List<String> nodes = host.javaProcesses(MAIN_CLASS);
         if (nodes.isEmpty()) {
@@ -76,7 +75,7 @@ final class JavaChecks {
         }
     }
 
-    /** A heap that grows does so with a collection. */
+    /** Requires -Xms to equal -Xmx, because growing the heap takes a garbage collection. */
     private static void requireFixedHeap(final List<String> arguments, final List<String> missing) {
         final String least = last(arguments, "-Xms");
         if (least == null || !least.equals(last(arguments, "-Xmx"))) {
@@ -94,10 +93,7 @@ final class JavaChecks {
         return value;
     }
 
-    /**
-     * Threads that spin must each have a processor; on isolated ones the kernel moves no thread
-     * away from another.
-     */
+    /** Checks that spinning threads are pinned. The kernel does not balance isolated CPUs. */
     private static List<Finding> pinning(final Host host, final Wanted wanted) {
         final List<String> nodes = host.javaProcesses(MAIN_CLASS);
         if (!wanted.lowLatency() || nodes.isEmpty()) {

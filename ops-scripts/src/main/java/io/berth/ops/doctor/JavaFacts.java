@@ -1,10 +1,6 @@
 package io.berth.ops.doctor;
 
-/**
- * The Java that a node would be run with.
- *
- * @param feature its major version.
- */
+/** The JVM that would run a node. {@code feature} is its major version. */
 record JavaFacts(int feature, String version, String vendor) {
     static JavaFacts ofThisJvm() {
         return new JavaFacts(

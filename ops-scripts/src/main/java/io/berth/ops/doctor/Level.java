@@ -1,12 +1,12 @@
 package io.berth.ops.doctor;
 
-/** How bad a finding is. */
+/** The severity of a finding. */
 public enum Level {
-    /** As it should be, or of no consequence to this profile. */
+    /** The setting is as recommended, or irrelevant to this profile. */
     OK,
 
-    /** A node runs, and is slower or stalls more than it could. */
+    /** A node runs, but more slowly or with more stalls than necessary. */
     WARNING,
-    /** A node does not start, or does not keep what the profile is for. */
+    /** A node does not start, or misses the goals of its profile. */
     FAIL
 }

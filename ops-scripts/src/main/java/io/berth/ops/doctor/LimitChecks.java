@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a process may have of the kernel's things. */
+/** Checks the limits on open files and threads, and the container setup. */
 final class LimitChecks {
-    /** A leader has a socket for the answers of each session, and a few for each of its peers. */
+    /** The leader needs a response socket for each session, and a few sockets for each peer. */
     private static final int FILES_PER_SESSION = 4;
 
     private static final int FILES_OF_A_NODE = 1_024;

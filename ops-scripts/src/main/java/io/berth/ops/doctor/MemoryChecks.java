@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Pages, nodes, shared memory, swap. */
+/** Checks memory, shared memory, huge pages, NUMA and swap. */
 final class MemoryChecks {
     private static final String HUGE = "/sys/kernel/mm/transparent_hugepage/";
     private static final long HEAP_AND_JVM = 512L << 20;
@@ -46,7 +46,7 @@ final class MemoryChecks {
                                 ? ", limited to " + Text.bytes(limit.getAsLong())
                                 : "");
         final String text =
-                Text.bytes(needed) + " for a heap of 256 MiB, Java and shared memory of a node";
+                Text.bytes(needed) + " for a node's 256 MiB heap, JVM and shared memory";
         return usable >= needed
                 ? Finding.ok(found)
                 : Finding.fail(
@@ -91,7 +91,7 @@ final class MemoryChecks {
         final long reserved = host.number("/proc/sys/vm/nr_hugepages").orElse(0);
         return Finding.okOrWarning(
                 mode.equals("madvise") || !wanted.lowLatency(),
-                "transparent " + mode + ", of shared memory " + shared + ", reserved " + reserved,
+                "transparent " + mode + ", for shared memory " + shared + ", reserved " + reserved,
                 "transparent madvise: the heap gets huge pages on request, and nothing else stalls for them",
                 "echo madvise > " + HUGE + "enabled, and -XX:+UseTransparentHugePages");
     }
@@ -143,7 +143,7 @@ final class MemoryChecks {
                 "swapoff -a, or sysctl vm.swappiness=1; MemorySwapMax=0 in the systemd unit");
     }
 
-    /** Term buffers are sparse files, so their promise is kept page by page. */
+    /** Checks that overcommit is allowed. Term buffers are sparse files, allocated on demand. */
     private static Finding overcommit(final Host host, final Wanted wanted) {
         final long mode = host.number("/proc/sys/vm/overcommit_memory").orElse(0);
         return Finding.okOrWarning(

@@ -2,9 +2,8 @@ package io.berth.ops.doctor;
 
 import java.util.List;
 
-/** What is mounted where, as the kernel tells this process. */
+/** The mount table that this process sees. */
 final class Mounts {
-    /** One mount. */
     record Mount(String source, String directory, String type, List<String> options) {}
 
     private static final Mount UNKNOWN = new Mount("unknown", "/", "unknown", List.of());
@@ -30,7 +29,7 @@ final class Mounts {
                         .toList());
     }
 
-    /** The mount that a path is on; of several on one place, the last. */
+    /** Returns the mount that holds the path. The last mount on a mount point wins. */
     Mount at(final String path) {
         Mount best = UNKNOWN;
         int length = 0;

@@ -3,7 +3,7 @@ package io.berth.ops.doctor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Socket buffers, datagrams, ports. */
+/** Checks socket buffers, MTU, datagram loss and ports. */
 final class NetworkChecks {
     private static final int UDP_AND_IP_HEADERS = 48;
 
@@ -31,7 +31,7 @@ final class NetworkChecks {
                 "sysctl net.core." + setting + "=" + Math.max(asked, 4 << 20));
     }
 
-    /** What a datagram of the nodes takes on each interface that could carry it. */
+    /** Checks that the nodes' datagrams fit the MTU of every interface that is up. */
     private static Finding mtu(final Host host, final Wanted wanted) {
         final int needed = wanted.needs().mtuLength() + UDP_AND_IP_HEADERS;
         final List<String> small = new ArrayList<>();
@@ -55,10 +55,10 @@ final class NetworkChecks {
                         "%s on %s if nodes use it: larger datagrams are fragmented,"
                                 + " and one lost fragment loses the whole datagram",
                         needed, String.join(" ", small)),
-                "ip link set dev … mtu 1500, or more in the tunnel's outer network");
+                "ip link set dev … mtu 1500, or a larger MTU on the network under the tunnel");
     }
 
-    /** Counted since the host's start, of all programs. */
+    /** Checks the UDP buffer errors of all programs since boot. */
     private static Finding lost(final Host host, final Wanted wanted) {
         final List<String> lines =
                 host.lines("/proc/net/snmp").stream()
@@ -76,7 +76,7 @@ final class NetworkChecks {
         final long lost = number(values, receive) + number(values, send);
         return Finding.okOrWarning(
                 lost == 0 || lost < in / 100_000,
-                lost + " for lack of buffers since boot, of " + in,
+                lost + " lost to full buffers since boot, " + in + " received",
                 "fewer than one in 100000",
                 "larger buffers (above), and more CPUs for the process that reads too slowly");
     }

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** Uses the disk, for at most a second. */
+/** Measures the real disk. The sync test stops after one second. */
 final class RealDisk implements Disk {
     private static final int RECORD_LENGTH = 256;
     private static final int MAX_RECORDS = 1_000;
@@ -35,7 +35,7 @@ final class RealDisk implements Disk {
     public long[] syncTimesNs(final Path directory) throws IOException {
         final Path file = Files.createTempFile(directory, "berth-doctor", ".probe");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            // The archive writes into files of full length.
+            // Preallocate the file, as Aeron Archive does.
             channel.write(ByteBuffer.allocate(RECORD_LENGTH * (MAX_RECORDS + WARM_UP)), 0);
             channel.force(true);
             return time(channel);

@@ -2,7 +2,7 @@ package io.berth.ops.doctor;
 
 import java.util.Locale;
 
-/** Numbers as people read them. */
+/** Formats sizes and durations for findings. */
 final class Text {
     private Text() {}
 

@@ -4,10 +4,9 @@ import io.berth.node.NodeNeeds;
 import io.berth.node.NodeProfile;
 
 /**
- * What the host is looked at for.
+ * The requirements against which a host is checked.
  *
- * @param needs what a node takes, of a configuration or as its profile has it by default.
- * @param configured whether they are those of a configuration.
+ * @param configured true if the needs come from a settings file, false for a profile's defaults.
  */
 public record Wanted(NodeNeeds needs, boolean configured) {
     NodeProfile profile() {

@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** What a worker needs for functions in processes. It is tried on this machine, as this user. */
+/** Tests on this machine, as this user, whether a worker can run functions in processes. */
 public final class WorkerChecks {
     private WorkerChecks() {}
 
-    /** For a worker that is configured so. */
+    /** Runs the checks for a worker with these settings. */
     public static List<Finding> of(final ProcessSettings settings) {
         return examine(settings, Level.FAIL);
     }
 
-    /** For a host that may never have a worker: nothing fails. */
+    /** Runs the checks with default settings. Problems only warn, as there may be no worker. */
     public static List<Finding> ofDefaults() {
         return examine(
                 ProcessSettings.read(

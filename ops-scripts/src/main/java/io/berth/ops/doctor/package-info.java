@@ -1,5 +1,5 @@
 /**
- * What {@code berth doctor} looks at on a host, and what a node wants there. Everything is read
- * below a root directory, so that tests show it hosts that they made up.
+ * The host checks of {@code berth doctor}. All files are read below a root directory, so that tests
+ * can supply fake hosts.
  */
 package io.berth.ops.doctor;

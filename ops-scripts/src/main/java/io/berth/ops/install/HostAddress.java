@@ -13,25 +13,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The address of a host, with the first of its ports.
- *
- * @param host an IP literal; of IPv6 in brackets.
- */
+/** A host and the first of its consecutive ports. An IPv6 host is in brackets. */
 public record HostAddress(String host, int port) {
     private static final Pattern FORM =
             Pattern.compile(
                     "(\\[[0-9a-fA-F:.]+]|\\d{1,3}(?:\\.\\d{1,3}){3}|[A-Za-z][\\w.-]*)(?::(\\d{1,5}))?");
 
-    /** Leaves room for the ports that follow it. */
+    /** The highest allowed first port, which leaves room for a node's other four ports. */
     private static final int LAST_PORT = 65_531;
 
-    /** {@code HOST[:PORT]}; a name is looked up now, so that no name server is needed later. */
+    /** Parses {@code HOST[:PORT]} and resolves the name now, so that no DNS is needed later. */
     public static HostAddress parse(final String option, final String text, final int defaultPort) {
         return read(option, text, defaultPort).resolve(option);
     }
 
-    /** As it is written, with a name left as it is. */
+    /** Parses {@code HOST[:PORT]} without resolving the name. */
     public static HostAddress read(final String option, final String text, final int defaultPort) {
         final String bare = text.strip();
         final Matcher form = FORM.matcher(bare.matches("[^\\[]*:.*:.*") ? "[" + bare + "]" : bare);
@@ -56,7 +52,7 @@ public record HostAddress(String host, int port) {
         }
     }
 
-    /** A list of nodes, also as {@code berth cluster status} prints it. */
+    /** Parses a list of nodes. Also accepts the format of {@code berth cluster status}. */
     public static List<HostAddress> parseAll(
             final String option, final String text, final int defaultPort) {
         final List<HostAddress> all = new ArrayList<>();
@@ -77,7 +73,7 @@ public record HostAddress(String host, int port) {
         return host.startsWith("127.") || host.equals("[0:0:0:0:0:0:0:1]");
     }
 
-    /** Whether this machine has it. */
+    /** Returns whether this address belongs to this machine. */
     public boolean isHere() {
         try {
             return isLoopback()
@@ -87,12 +83,11 @@ public record HostAddress(String host, int port) {
         }
     }
 
-    /** With the port that is so many further. */
     public HostAddress plus(final int ports) {
         return new HostAddress(host, port + ports);
     }
 
-    /** As {@code --ingress} takes them. */
+    /** Formats the addresses as a value for {@code --ingress}. */
     public static String join(final List<HostAddress> all) {
         return all.stream().map(HostAddress::toString).collect(Collectors.joining(","));
     }

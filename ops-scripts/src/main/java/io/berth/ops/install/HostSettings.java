@@ -18,12 +18,9 @@ import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * The settings file of a node or worker, which a person may have changed: what is not set here
- * stays.
- */
+/** Edits the settings file of a node or worker, and keeps all settings that it does not set. */
 public final class HostSettings {
-    /** Whom the services run as. */
+    /** The user account that runs the services. */
     private static final String USER = "berth";
 
     private static final int MAX_BYTES = 4 << 20;
@@ -41,21 +38,17 @@ public final class HostSettings {
         return ProcessProperties.load(file, Map.of(), new Properties());
     }
 
-    /** Whether there is no file yet. */
+    /** Returns whether the file does not exist yet. */
     public boolean isNew() {
         return stored == null;
     }
 
-    /** What the file has; null: nothing. */
+    /** Returns the key's value in the file, or null if it has none. */
     public String stored(final String key) {
         return isNew() ? null : stored.text(key);
     }
 
-    /**
-     * @param given null: what the file has stays.
-     * @param otherwise where it has nothing either; null: nothing is written.
-     * @return the value that counts.
-     */
+    /** Sets the key to the first non-null of the given, stored and default value. Returns it. */
     public String set(final String key, final Object given, final Object otherwise) {
         final Object value = given != null ? given : stored(key) != null ? stored(key) : otherwise;
         final String text = value == null ? null : value.toString().strip();
@@ -65,7 +58,7 @@ public final class HostSettings {
         return text;
     }
 
-    /** Values of the file that would be replaced. */
+    /** Describes the stored values that writing would replace. */
     public List<String> changes() {
         return news.keySet().stream()
                 .filter(key -> stored(key) != null)
@@ -74,9 +67,9 @@ public final class HostSettings {
     }
 
     /**
-     * Writes it whole or not at all.
+     * Writes the file atomically.
      *
-     * @param check reads a draft as the process will, and throws where that would not start.
+     * @param check loads a draft of the file, and throws if the process would not start with it.
      */
     public void write(final Consumer<Path> check) throws IOException {
         makeDirectories(file.getParent());
@@ -109,7 +102,7 @@ public final class HostSettings {
         }
     }
 
-    /** Those that are missing, so that the service can pass them whatever the umask is. */
+    /** Creates missing directories with mode 755, so the service can enter them under any umask. */
     public static void makeDirectories(final Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             makeDirectories(directory.getParent());
@@ -118,7 +111,7 @@ public final class HostSettings {
         }
     }
 
-    /** A directory that the service writes. One that holds something is left as it is. */
+    /** Creates a directory that the service owns. A non-empty directory is left unchanged. */
     public static void makeForService(final Path directory) throws IOException {
         makeDirectories(directory);
         try (Stream<Path> content = Files.list(directory)) {
@@ -130,7 +123,7 @@ public final class HostSettings {
         }
     }
 
-    /** Where root sets up a host that has the services' user. */
+    /** Makes the service user own the path, if this process is root and that user exists. */
     public static void giveToService(final Path path) throws IOException {
         try {
             if ("root".equals(System.getProperty("user.name"))) {
@@ -141,7 +134,7 @@ public final class HostSettings {
                                 .lookupPrincipalByName(USER));
             }
         } catch (final UserPrincipalNotFoundException ignored) {
-            // Then root runs it.
+            // Without a service user, root runs the service and keeps the file.
         }
     }
 }

@@ -1,2 +1,2 @@
-/** Sets a host up as a node or worker: addresses, settings, owners of files. */
+/** Sets up a host as a node or worker: addresses, settings and file ownership. */
 package io.berth.ops.install;
