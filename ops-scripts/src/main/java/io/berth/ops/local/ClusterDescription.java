@@ -17,17 +17,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a directory says about the local cluster in it, so that a later command finds its processes
- * and its ports.
+ * The layout of a local cluster, stored in its directory so that later commands find it.
  *
- * @param id names its directories in shared memory.
- * @param sharedMemory where those directories are.
- * @param failoverProfile fail-over timings of the nodes.
- * @param profile threads of the nodes.
- * @param nodePorts for each node the ports for clients, members, log, transfer and archive.
- * @param workerPorts for each worker the lower of its two ports.
- * @param nodeHosts for each node its address.
- * @param workerHosts for each worker its address.
+ * @param id the unique part of the names of its Aeron directories.
+ * @param sharedMemory the parent of those directories.
+ * @param nodePorts each node's ports for clients, members, log, transfer and archive.
+ * @param workerPorts the lower of each worker's two ports.
  */
 public record ClusterDescription(
         String id,
@@ -71,7 +66,7 @@ public record ClusterDescription(
                 workerHosts);
     }
 
-    /** The same cluster, whose directories in shared memory are named otherwise. */
+    /** Returns a copy that uses different Aeron directories. */
     ClusterDescription withId(final String newId) {
         return with(newId, profile, failoverProfile);
     }
@@ -81,7 +76,7 @@ public record ClusterDescription(
         final int kept = Math.min(count, nodePorts.size());
         final List<List<Integer>> ports = new ArrayList<>(nodePorts.subList(0, kept));
         final List<String> hosts = new ArrayList<>(nodeHosts.subList(0, kept));
-        // The ports of a stopped cluster look free.
+        // Exclude the cluster's own ports, which look free while it is stopped.
         final Set<Integer> taken = new HashSet<>();
         nodePorts.forEach(taken::addAll);
         workerPorts.forEach(port -> taken.addAll(List.of(port, port + 1)));
@@ -95,7 +90,7 @@ public record ClusterDescription(
                 id, sharedMemory, profile, failoverProfile, ports, workerPorts, hosts, workerHosts);
     }
 
-    /** The same cluster with the profiles of a context that has taken it up. */
+    /** Returns a copy with the context's profiles. */
     ClusterDescription with(final LocalClusterContext context) {
         return with(id, context.profile(), context.failoverProfile());
     }
@@ -113,7 +108,7 @@ public record ClusterDescription(
                 workerHosts);
     }
 
-    /** A new cluster takes no place that something has: it would be deleted with the cluster. */
+    /** Throws if one of these names exists, because deleting the cluster would delete it too. */
     public static void requireNothingOf(final Path directory, final List<String> names) {
         for (final String name : names) {
             if (Files.exists(directory.resolve(name))) {
@@ -177,7 +172,7 @@ public record ClusterDescription(
         DurableFiles.write(directory.resolve(FILE), text.toByteArray());
     }
 
-    /** Every address of every node, as {@code berth.cluster.members} wants it. */
+    /** Returns the value for {@code berth.cluster.members}. */
     String members() {
         final List<String> members = new ArrayList<>();
         for (int node = 0; node < nodePorts.size(); node++) {
@@ -191,7 +186,7 @@ public record ClusterDescription(
         return String.join("|", members);
     }
 
-    /** Where clients and workers reach the nodes, as {@code berth.cluster.ingress} wants it. */
+    /** Returns the value for {@code berth.cluster.ingress}. */
     String ingress() {
         final List<String> endpoints = new ArrayList<>();
         for (int node = 0; node < nodePorts.size(); node++) {
@@ -216,7 +211,7 @@ public record ClusterDescription(
         return value;
     }
 
-    /** A directory of an earlier version names no hosts: everything was on loopback. */
+    /** Defaults to loopback, because earlier releases stored no hosts. */
     private static List<String> hosts(
             final Properties properties, final String key, final int count) {
         final List<String> hosts = split(properties.getProperty(key, ""), ",");

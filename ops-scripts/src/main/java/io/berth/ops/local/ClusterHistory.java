@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The history of a local cluster: its workers write their parts themselves, this process writes
- * that of whoever strikes and sets limits, and those of the clients that it runs. Thread safe.
+ * The recorded history of a local cluster. Workers write their own parts; this process writes the
+ * parts of the drill and of its clients. Thread safe.
  */
 public final class ClusterHistory implements AutoCloseable {
     private final HistoryDirectory directory;
@@ -20,26 +20,23 @@ public final class ClusterHistory implements AutoCloseable {
     private History drill;
     private boolean closed;
 
-    /**
-     * @param directory where it is, null: nothing is recorded.
-     * @param processes of the cluster, workers and clients.
-     */
+    /** Records into the directory, or records nothing if the directory is null. */
     public ClusterHistory(final Path directory, final Supplier<Stream<LocalProcess>> processes) {
         this.directory = directory == null ? null : new HistoryDirectory(directory);
         this.processes = processes;
     }
 
-    /** Whether anything is recorded. */
+    /** Returns whether recording is enabled. */
     public boolean isOn() {
         return directory != null;
     }
 
-    /** Where it is; null: nothing is recorded. */
+    /** Returns the history's directory, or null if recording is disabled. */
     public Path directory() {
         return directory == null ? null : directory.path();
     }
 
-    /** The part of whoever strikes processes, sets limits, and says that all must be quiet. */
+    /** Returns the part that records injected faults, limit changes and expected idle points. */
     public synchronized History drill() {
         if (directory == null || closed) {
             return History.NONE;
@@ -50,7 +47,7 @@ public final class ClusterHistory implements AutoCloseable {
         return drill;
     }
 
-    /** A new part, of a client in this process; whoever asks closes it, after the client. */
+    /** Opens a part for a client in this process. The caller closes it after the client. */
     public History newClient() {
         return directory == null
                 ? History.NONE
@@ -61,8 +58,8 @@ public final class ClusterHistory implements AutoCloseable {
     }
 
     /**
-     * The process has ended, with all that it ran. To be told before another takes its place: the
-     * balancer takes that one's Hello as a proof of it, and gives its slots to others at once.
+     * Records that a process and its runs have ended. Call it before starting a replacement, whose
+     * Hello proves the exit to the balancer, which then reuses the slots immediately.
      */
     void gone(final LocalProcess process) {
         drill().gone(ProcessKey.of(process.name()));
@@ -73,10 +70,9 @@ public final class ClusterHistory implements AutoCloseable {
     }
 
     /**
-     * All that was recorded so far, to be checked. Processes that do not run are taken as gone.
+     * Records stopped processes as gone, and returns the history, or null if recording is off.
      *
-     * @param quiet whether nothing may be open any more.
-     * @return null: nothing is recorded.
+     * @param quiet whether all calls must have finished by now.
      */
     public HistoryDirectory recorded(final boolean quiet) {
         if (directory == null) {

@@ -9,10 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Starts a local cluster up to the point where it takes invocations: leader, settings of the cell,
- * workers.
- */
+/** Starts a local cluster and waits until it accepts invocations. */
 public final class ClusterStarter {
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(60);
     private static final Duration WORKER_LIMIT = Duration.ofSeconds(60);
@@ -20,23 +17,17 @@ public final class ClusterStarter {
     private final LocalCluster cluster;
     private final Consumer<String> progress;
 
-    /**
-     * @param progress hears each step as a line.
-     */
     public ClusterStarter(final LocalCluster cluster, final Consumer<String> progress) {
         this.cluster = cluster;
         this.progress = progress;
     }
 
-    /**
-     * Starts everything, waits until the nodes have set up the cell by their settings, and until
-     * all workers are registered. @return the node that leads.
-     */
+    /** Starts all processes, waits until the cluster is ready, and returns the leader's ID. */
     public int start() {
         return start(cell -> {});
     }
 
-    /** As {@link #start()}, with something to do in the cell before the workers start. */
+    /** Like {@link #start()}, but runs an action on the cluster before the workers start. */
     public int start(final Consumer<AdminSession> beforeWorkers) {
         progress.accept(missing(cluster.nodes(), "nodes") + " in " + cluster.directory());
         cluster.startNodes();
@@ -54,17 +45,16 @@ public final class ClusterStarter {
     }
 
     /**
-     * Starts the front ends and workers that do not run, and waits until all workers are
-     * registered.
+     * Starts the stopped front ends and workers, and waits until all workers are registered.
      *
-     * @param held the cell lets none in for so long.
+     * @param held how long the cluster admits no workers; added to the timeout.
      */
     public void startWorkers(final Duration held) {
         startFrontEnds();
         if (!cluster.workers().isEmpty()) {
             progress.accept(missing(cluster.workers(), "workers"));
             try (AdminSession cell = AdminSession.connect(cluster.handle())) {
-                // At feature level 1 the released version must still read their settings.
+                // Skip this at feature level 1, where the older release must accept the settings.
                 if (!cluster.frontEnds().processes().isEmpty()
                         && cell.status().bookings() != null) {
                     cluster.frontEnds().tellWorkers();
@@ -85,7 +75,7 @@ public final class ClusterStarter {
         frontEnds.start();
     }
 
-    /** What is to be started: {@code starting 3 nodes}, or {@code starting node-1}. */
+    /** Returns a message such as {@code starting 3 nodes} or {@code starting node-1}. */
     private static String missing(final List<LocalProcess> processes, final String kind) {
         final List<String> names =
                 processes.stream().filter(p -> !p.isRunning()).map(LocalProcess::name).toList();
@@ -124,7 +114,7 @@ public final class ClusterStarter {
         return cluster.workers().stream().allMatch(worker -> there.contains(worker.name()));
     }
 
-    /** One that an operator has drained is there, too. */
+    /** Returns whether the worker is registered: active, or drained by an operator. */
     private static boolean isThere(final WorkerInfo worker) {
         return worker.state() == WorkerState.ACTIVE
                 || worker.drained() && worker.state() == WorkerState.DRAINING;

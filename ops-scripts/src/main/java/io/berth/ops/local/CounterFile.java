@@ -24,17 +24,15 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The counters of a node or worker as its media driver's file in the Aeron directory had them at
- * one moment. Reading needs nothing from the process, so it also works while it is stopped or
- * stuck; whether it lives is for others to say.
+ * A snapshot of a node's or worker's counters, read from its media driver's CnC file. Reading works
+ * even if the process is paused or stuck, and does not prove that it is alive.
  *
- * @param pid process of the media driver; a file stays behind when its process is killed.
- * @param heartbeatMs when the media driver last worked, in milliseconds since 1970; it says so
- *     about once a second.
- * @param byLabel values by the whole label; where a label occurs twice, the newest counter.
- * @param byType values by type id, the newest counter of each type.
- * @param allocated number of counters in use.
- * @param errors counted by media driver, archive, consensus module and service together.
+ * @param pid the media driver's pid; the file outlives a killed process.
+ * @param heartbeatMs the driver's last heartbeat in epoch milliseconds, updated about every second.
+ * @param byLabel the values by full label; the newest counter wins.
+ * @param byType the values by type ID; the newest counter wins.
+ * @param allocated the number of counters in use.
+ * @param errors the total errors of media driver, archive, consensus module and service.
  */
 public record CounterFile(
         long pid,
@@ -51,17 +49,17 @@ public record CounterFile(
 
     public static final CounterFile NONE = new CounterFile(-1, 0, Map.of(), Map.of(), 0, 0);
 
-    /** The counters that a node has told; nothing is known of its process. */
+    /** Wraps the counters in a remote node's report, which has no pid or heartbeat. */
     public static CounterFile of(final NodeReport report) {
         return new CounterFile(-1, 0, report.byLabel(), report.byType(), 0, 0);
     }
 
-    /** The counters of a process; no counter where it does not run or has none yet. */
+    /** Returns the process's counters, or {@link #NONE} if it is down or has none yet. */
     public static CounterFile of(final LocalProcess process) {
         return read(process).orElse(NONE);
     }
 
-    /** Reads the counters of a process; empty when it does not run or has none yet. */
+    /** Reads the process's counters. Returns empty if it is down or has none yet. */
     public static Optional<CounterFile> read(final LocalProcess process) {
         final Optional<ProcessIdentity> identity =
                 process.identity().filter(ProcessIdentity::isAlive);
@@ -71,9 +69,7 @@ public record CounterFile(
                         .filter(counters -> counters.pid == identity.get().pid());
     }
 
-    /**
-     * Reads the counters of a media driver; empty when there is no file or it is not complete yet.
-     */
+    /** Reads a media driver's counters. Returns empty if its file is missing or incomplete. */
     public static Optional<CounterFile> read(final Path aeronDirectory) {
         final MappedByteBuffer mapped = map(aeronDirectory);
         try {
@@ -85,7 +81,7 @@ public record CounterFile(
         }
     }
 
-    /** Maps the file of a media driver; null when it is not there, not complete, or another's. */
+    /** Maps the CnC file. Returns null if it is missing, incomplete or of another version. */
     static MappedByteBuffer map(final Path aeronDirectory) {
         final Path file = aeronDirectory.resolve(CncFileDescriptor.CNC_FILE);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -101,7 +97,7 @@ public record CounterFile(
             }
             IoUtil.unmap(mapped);
         } catch (final IOException ex) {
-            // Not there (yet).
+            // The file does not exist yet, or was deleted.
         }
         return null;
     }
@@ -145,17 +141,14 @@ public record CounterFile(
                 sums[1] + driverErrors);
     }
 
-    /**
-     * Whether a node's consensus module, what fetches the log for it, or a worker's agent has its
-     * counters open.
-     */
+    /** Returns whether a consensus module, log fetcher or worker agent has open counters. */
     boolean hasPartAtWork() {
         return byType.containsKey(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID)
                 || byLabel.containsKey(NodeOperations.FETCHED_POSITION)
                 || byLabel.keySet().stream().anyMatch(label -> label.startsWith("berth-worker-"));
     }
 
-    /** Value of the counter whose label is this, or starts with it and a space. */
+    /** Returns the counter whose label is this text, or starts with it and a space. */
     public OptionalLong labelled(final String label) {
         for (final Map.Entry<String, Long> entry : byLabel.entrySet()) {
             if (entry.getKey().equals(label) || entry.getKey().startsWith(label + " ")) {
@@ -165,7 +158,7 @@ public record CounterFile(
         return OptionalLong.empty();
     }
 
-    /** Value of the newest counter of a type. */
+    /** Returns the value of the newest counter of this type. */
     public OptionalLong ofType(final int typeId) {
         final Long value = byType.get(typeId);
         return value == null ? OptionalLong.empty() : OptionalLong.of(value);

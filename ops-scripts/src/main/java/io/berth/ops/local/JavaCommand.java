@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The command line that runs a class in a JVM like this one: same Java, same class path. */
+/** Builds the command line for a child JVM with this JVM's Java and class path. */
 final class JavaCommand {
-    /** Small and quiet: a local cluster is seven JVMs on whatever machine there is. */
+    /** Options that keep each JVM small, because a local cluster runs several on one machine. */
     private static final List<String> COMMON =
             List.of(
                     "-XX:+UseSerialGC",
@@ -19,8 +19,7 @@ final class JavaCommand {
                     "-XX:+ExitOnOutOfMemoryError",
                     JdkAccess.FLAG,
                     "--enable-native-access=ALL-UNNAMED",
-                    // Can be left out: with it, datagrams are read without garbage, and an event
-                    // loop can watch the sockets of a media driver.
+                    // Optional: allows garbage-free datagram reads and polling of driver sockets.
                     "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
     /** Names a class-data archive of the jars on the class path. The long tests set it. */
@@ -41,37 +40,35 @@ final class JavaCommand {
     }
 
     /**
-     * Ctrl-C in the terminal reaches only the command that started it, which then ends the rest in
-     * order. The program runs in the same process, so the pid stays.
+     * Returns the setsid prefix, so that Ctrl-C reaches only the parent command, which then stops
+     * its children in order. setsid execs the program, so the pid stays the same.
      */
     static List<String> inSessionOfItsOwn() {
         final String setsid = "/usr/bin/setsid";
         return Files.isExecutable(Path.of(setsid)) ? List.of(setsid) : List.of();
     }
 
-    /** Has what is started get the processors last, where the system can say so. */
+    /** Returns the prefix that lowers a command's CPU priority, if nice is installed. */
     static List<String> atLowPriority() {
         final String nice = "/usr/bin/nice";
         return Files.isExecutable(Path.of(nice)) ? List.of(nice, "-n", "10") : List.of();
     }
 
     /**
-     * Has the JVM write one line for each garbage collection, and where its heap is; nothing while
-     * there is none. A colon and a comma mean something in that option: quotes keep the path whole.
+     * Returns the option that logs each garbage collection and the heap's address. The path is
+     * quoted because colons and commas are separators in -Xlog.
      */
     static String gcLogOption(final Path file) {
         return "-Xlog:gc,gc+heap+coops=debug:file=\"" + file + "\":uptime,level,tags:filecount=0";
     }
 
-    /**
-     * Under Surefire the class path of the JVM is a jar of its own; the real one is in a property.
-     */
+    /** Returns the real class path, which Surefire hides behind its own jar. */
     private static String classPath() {
         return System.getProperty(
                 "surefire.test.class.path", System.getProperty("java.class.path"));
     }
 
-    /** A JVM uses an archive only if the class path starts with the archive's jars. */
+    /** Puts jars first: a JVM uses a class-data archive only if its jars start the class path. */
     static List<String> classOptions(final String classPath, final String archive) {
         if (!new File(archive).isFile()) {
             return List.of("-cp", classPath);

@@ -5,19 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Makes the keys that certify placements: one file with all of them for the nodes, one for each
- * worker.
- */
+/** Generates the keys that sign placements. Nodes get all keys; a worker gets only its own. */
 public final class KeyFiles {
     private static final long FIRST_KEY_ID = 1;
 
     private KeyFiles() {}
 
-    /**
-     * Writes {@code nodes.keys} and {@code <worker>.keys} for each name, unless they are there;
-     * owner only.
-     */
+    /** Writes {@code nodes.keys} and each {@code <worker>.keys}, owner-only, unless they exist. */
     static void make(final Path directory, final List<String> workerNames) {
         if (Files.exists(nodesFile(directory))) {
             return;
@@ -29,10 +23,7 @@ public final class KeyFiles {
         KeyFile.write(nodesFile(directory), entries);
     }
 
-    /**
-     * Adds a new key to the file of all nodes and to that of the worker, beside older ones. @return
-     * its id.
-     */
+    /** Adds a key to the nodes' file and the worker's file, and returns the key's ID. */
     public static long add(final Path directory, final String worker) {
         final Path nodes = nodesFile(directory);
         final Path own = workerFile(directory, worker);
@@ -46,12 +37,11 @@ public final class KeyFiles {
         return entry.keyId();
     }
 
-    /** Holds the keys of all workers. */
+    /** Returns the file with the keys of all workers. */
     public static Path nodesFile(final Path directory) {
         return directory.resolve("nodes.keys");
     }
 
-    /** Holds the keys of one worker. */
     public static Path workerFile(final Path directory, final String worker) {
         return directory.resolve(worker.replace('/', '_') + ".keys");
     }

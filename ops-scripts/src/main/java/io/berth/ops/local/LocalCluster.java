@@ -35,21 +35,12 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * A cluster of real processes on this machine: nodes and workers in JVMs of their own, on loopback,
- * under one directory. Everything waits on a condition and never longer than a limit. Not thread
- * safe, except {@link #close()}, which a shutdown hook may call.
+ * A cluster on this machine, with one JVM per process, on loopback and under one directory. Every
+ * wait has a timeout. Not thread safe, except {@link #close()}, which a shutdown hook may call.
  *
- * <pre>{@code
- * try (LocalCluster cluster = LocalCluster.create(new LocalClusterContext().nodes(3).workers(2))) {
- *     cluster.startNodes();
- *     cluster.awaitLeader(Duration.ofSeconds(30));
- *     cluster.node(cluster.leader().orElseThrow()).signal(Signal.KILL);
- * }
- * }</pre>
- *
- * <p>Under the directory: {@code cluster.properties} (ports), {@code keys/}, and for each process a
- * directory with its properties, its log, its pid file and its data. The media drivers' directories
- * are in /dev/shm and go when the cluster is stopped.
+ * <p>The directory holds {@code cluster.properties} (ports), {@code keys/}, and a subdirectory per
+ * process with its properties, log, pid file and data. The media drivers' directories are in
+ * /dev/shm and are deleted when the cluster stops.
  */
 public final class LocalCluster implements ClusterNodes, AutoCloseable {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
@@ -111,8 +102,8 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     }
 
     /**
-     * Lays out a new cluster, or takes up the one that is in the directory, with its data and
-     * settings, where not all of it runs. Starts nothing.
+     * Lays out a new cluster, or reuses the data and settings of the cluster in the directory if
+     * any of its processes is stopped. Starts nothing.
      */
     public static LocalCluster create(final LocalClusterContext context) {
         if (context.directory() != null && ClusterDescription.isIn(context.directory())) {
@@ -144,10 +135,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         }
     }
 
-    /**
-     * Takes up what is in the directory. What runs of it goes on as it is; what was given for the
-     * rest must not differ from it.
-     */
+    /** Reuses the cluster in the directory. Its settings cannot change while any process runs. */
     private static LocalCluster takeUp(final LocalClusterContext context) throws IOException {
         final Path directory = context.directory();
         final ClusterDescription stored = ClusterDescription.read(directory);
@@ -191,18 +179,18 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         }
     }
 
-    /** Whether a cluster was laid out in a directory before. */
+    /** Returns whether the directory holds a cluster. */
     public static boolean isIn(final Path directory) {
         return ClusterDescription.isIn(directory);
     }
 
-    /** The cluster that was laid out in a directory before, running or not. */
+    /** Opens the existing cluster in the directory, running or not. */
     public static LocalCluster open(final Path directory) {
         final Path path = directory.toAbsolutePath().normalize();
         final ClusterDescription description = ClusterDescription.read(path);
         return new LocalCluster(
                 path,
-                // The shared memory of that id is the original's, which may run.
+                // A copy needs a new ID: the original may be using the Aeron directories.
                 ProcessSettings.isCopy(path) ? description.withId(newId()) : description,
                 new LocalClusterContext()
                         .stays()
@@ -243,12 +231,11 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         return new LocalProcess(name, command, home, description.aeronDirectory(name));
     }
 
-    /** Where everything of it is. */
     public Path directory() {
         return directory;
     }
 
-    /** Settings that differ from those that the directory had, as {@code key=new (was old)}. */
+    /** Returns the settings that differ from the stored ones, as {@code key=new (was old)}. */
     public List<String> changes() {
         return changes;
     }
@@ -281,26 +268,21 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         return frontEnds;
     }
 
-    /** Node {@code id}, from 0. */
     public LocalProcess node(final int id) {
         return nodes.get(id);
     }
 
-    /** Worker {@code index}, from 0. */
     public LocalProcess worker(final int index) {
         return workers.get(index);
     }
 
     /**
-     * Lays out one more process, of a client; starts nothing. It ends with the cluster, before the
-     * workers.
+     * Lays out a client process without starting it. It is stopped before the cluster's workers.
      *
-     * @param name {@code client-0}, as {@link ProcessPlaces} know it; once only.
-     * @param mainClass takes the path of a properties file as its one argument.
-     * @param lowPriority whether it leaves the processors to the others where there are too few:
-     *     for one that stands for many machines.
-     * @param properties beside {@code berth.cluster.ingress} and {@code berth.aeron.dir}, which are
-     *     set here.
+     * @param name a unique name that {@link ProcessPlaces} knows, such as {@code client-0}.
+     * @param mainClass takes the path of a properties file as its only argument.
+     * @param lowPriority whether to lower its CPU priority, for a client that simulates many hosts.
+     * @param properties added to {@code berth.cluster.ingress} and {@code berth.aeron.dir}.
      */
     public LocalProcess addClient(
             final String name,
@@ -328,33 +310,31 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         return client;
     }
 
-    /** What its workers, clients and loads recorded; of {@link #open} nothing. */
+    /** Returns the recorded history. Recording is off for a cluster from {@link #open}. */
     public ClusterHistory history() {
         return history;
     }
 
-    /** Fail-over timings the nodes were laid out with. */
     public String failoverProfile() {
         return description.failoverProfile();
     }
 
-    /** Nodes, workers, front ends and clients. */
     public Stream<LocalProcess> processes() {
         return Stream.of(nodes, workers, frontEnds.processes(), clients).flatMap(List::stream);
     }
 
-    /** Starts every node that does not run; returns at once. */
+    /** Starts every stopped node, without waiting. */
     public void startNodes() {
         new LocalKeys(this).link();
         nodes.stream().filter(node -> !node.isRunning()).forEach(this::start);
     }
 
-    /** Starts every worker that does not run; returns at once. */
+    /** Starts every stopped worker, without waiting. */
     public void startWorkers() {
         workers.stream().filter(worker -> !worker.isRunning()).forEach(this::start);
     }
 
-    /** Starts one of its processes, unless the cluster was closed meanwhile. */
+    /** Starts a process of this cluster. Throws if the cluster was closed. */
     public synchronized void start(final LocalProcess process) {
         if (closed) {
             throw new CheckFailed("the cluster is being stopped");
@@ -372,7 +352,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         process.start();
     }
 
-    /** Takes up the processes of clients that another command has started. */
+    /** Adopts the client processes that another command started. */
     void findClients() {
         final String properties = "client.properties";
         try (Stream<Path> homes = Files.list(directory)) {
@@ -432,8 +412,9 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     }
 
     /**
-     * Waits until a node leads that will do. @return the node. @throws CheckFailed when none does
-     * in time, or a majority has ended.
+     * Waits for a leader that matches the predicate, and returns its ID.
+     *
+     * @throws CheckFailed on timeout, or if a majority of the nodes has exited.
      */
     public int awaitLeader(final Duration limit, final IntPredicate willDo) {
         final OptionalInt found =
@@ -449,9 +430,6 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                 "no leader after " + limit.toMillis() + " ms; logs are in " + directory);
     }
 
-    /**
-     * @throws UserError when no node runs.
-     */
     public void failIfNoneRuns() {
         if (nodes.stream().noneMatch(LocalProcess::isRunning)) {
             throw new UserError(
@@ -465,7 +443,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         return nodes.stream().filter(LocalProcess::isRunning).count() > nodes.size() / 2;
     }
 
-    /** Says which of these processes has ended, with its last words. */
+    /** Throws with the last log line of the first of these processes that has exited. */
     public void failIfEnded(final List<LocalProcess> processes) {
         for (final LocalProcess process : processes) {
             if (!process.isRunning()) {
@@ -474,14 +452,13 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         }
     }
 
-    /** Sum of a counter over the running workers; a worker without the counter counts 0. */
+    /** Sums a counter over the running workers. A missing counter counts as 0. */
     public long sumOfWorkers(final String label) {
         return workers.stream().mapToLong(worker -> worker.counter(label)).sum();
     }
 
     /**
-     * Ends every process, clients and workers first, gracefully where possible, and removes their
-     * shared memory.
+     * Stops all processes, nodes last and gracefully if possible, and frees their shared memory.
      */
     public void stop() {
         stop(process -> true);
@@ -502,7 +479,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     private static void end(final List<LocalProcess> processes) {
         processes.forEach(LocalProcess::keepDown);
         processes.forEach(process -> process.signal(Signal.TERM));
-        // One that was stopped (SIGSTOP) would not notice.
+        // A process paused by SIGSTOP must resume to handle SIGTERM.
         processes.forEach(process -> process.signal(Signal.CONT));
         Await.until(GRACE, () -> processes.stream().noneMatch(LocalProcess::isRunning));
         processes.stream()
@@ -511,7 +488,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         Await.until(AFTER_KILL, () -> processes.stream().noneMatch(LocalProcess::isRunning));
     }
 
-    /** Removes the directory; only when nothing of it runs. */
+    /** Deletes the cluster's files. Throws if any of its processes is running. */
     public void delete() {
         if (processes().anyMatch(LocalProcess::isRunning)) {
             throw new CheckFailed("processes in " + directory + " are still running");
@@ -532,21 +509,19 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         }
     }
 
-    /**
-     * Stops it, and removes its directory if that is a temporary one. A second call does nothing.
-     */
+    /** Stops the cluster and deletes its directory if that is temporary. Idempotent. */
     @Override
     public void close() {
         close(process -> true);
     }
 
-    /** As {@link #close()}, but what another command started goes on. */
+    /** Like {@link #close()}, but leaves processes running that another command started. */
     public void closeOwn() {
         close(LocalProcess::isOwn);
     }
 
     private void close(final Predicate<LocalProcess> which) {
-        // Who comes second waits: the JVM may end with him, and would leave the processes behind.
+        // A second caller must wait, or the JVM could exit and leave processes behind.
         synchronized (closing) {
             synchronized (this) {
                 if (closed) {

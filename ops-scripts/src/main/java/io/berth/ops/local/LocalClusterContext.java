@@ -13,12 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * What a {@link LocalCluster} is to be made of; {@link #conclude()} checks it and fills in what was
- * left open.
- */
+/** Configures a {@link LocalCluster}. {@link #conclude()} validates it and applies defaults. */
 public final class LocalClusterContext {
-    /** Most nodes or workers of a local cluster. */
+    /** The maximum number of nodes, and of workers. */
     public static final int MAX_PROCESSES = 7;
 
     private static final Set<String> PROFILES = Set.of("dev", "low-latency");
@@ -30,9 +27,8 @@ public final class LocalClusterContext {
     private static final String COMPILERS = "-XX:TieredStopAtLevel=";
 
     /**
-     * The optimising compiler at a fraction of its usual CPU time: it inlines less, hardly
-     * optimises loops, and waits longer for a method to become hot. The C1 compiler comes sooner,
-     * since a function with few calls a second would otherwise run on interpreted code for long.
+     * Options that cut the C2 compiler's CPU use: less inlining, few loop optimisations and higher
+     * thresholds. C1 starts sooner, so that rarely called functions do not stay interpreted.
      */
     private static final List<String> THRIFTY_COMPILER =
             List.of(
@@ -56,7 +52,7 @@ public final class LocalClusterContext {
     private int nodes = 3;
     private int workers = 3;
 
-    /** Keys of what was set here and is not a default; the rest a directory may know better. */
+    /** The keys that were set explicitly. For other keys, an existing cluster's values apply. */
     private final Set<String> given = new HashSet<>();
 
     private Path directory;
@@ -68,7 +64,7 @@ public final class LocalClusterContext {
     private int workerMemoryMb = 65_536;
     private int workerMaxSandboxes = 10_000;
 
-    /** Nodes keep little and drop what they allocate: room for minutes of that. */
+    /** A large young generation holds minutes of a node's garbage; little data stays live. */
     private final List<String> nodeJvmOptions =
             new ArrayList<>(List.of("-Xms256m", "-Xmx256m", "-Xmn176m"));
 
@@ -84,7 +80,7 @@ public final class LocalClusterContext {
     private int httpPort;
     private ProcessPlaces places = ProcessPlaces.LOOPBACK;
 
-    /** Whether workers, and the loads of this process, record a history; not by default. */
+    /** Sets whether workers and this process's clients record a history (default: false). */
     public LocalClusterContext records(final boolean history) {
         records = history;
         return this;
@@ -94,7 +90,7 @@ public final class LocalClusterContext {
         return records;
     }
 
-    /** Number of nodes: 1, 3, 5 or 7; 3 by default. */
+    /** Sets the number of nodes: 1, 3 (default), 5 or 7. */
     public LocalClusterContext nodes(final int count) {
         nodes = count;
         given.add(NODES);
@@ -105,7 +101,7 @@ public final class LocalClusterContext {
         return nodes;
     }
 
-    /** Number of workers, 0 to {@value #MAX_PROCESSES}; 3 by default. */
+    /** Sets the number of workers: 0 to {@value #MAX_PROCESSES} (default: 3). */
     public LocalClusterContext workers(final int count) {
         workers = count;
         given.add(WORKERS);
@@ -116,10 +112,7 @@ public final class LocalClusterContext {
         return workers;
     }
 
-    /**
-     * Where everything of the cluster is kept; without one, a temporary directory that goes when
-     * the cluster is closed.
-     */
+    /** Sets the cluster's directory. The default is a temporary one that is deleted on close. */
     public LocalClusterContext directory(final Path path) {
         directory = path;
         return this;
@@ -129,12 +122,12 @@ public final class LocalClusterContext {
         return directory;
     }
 
-    /** Whether the directory is removed when the cluster is closed. */
+    /** Returns whether the directory is deleted when the cluster is closed. */
     public boolean temporary() {
         return temporary;
     }
 
-    /** Has it go on when the command that starts it has ended, or was killed. */
+    /** Keeps the cluster running after the command that started it exits or is killed. */
     public LocalClusterContext stays() {
         stays = true;
         return this;
@@ -144,7 +137,7 @@ public final class LocalClusterContext {
         return stays;
     }
 
-    /** Where its processes are; on loopback by default. Not kept for {@link LocalCluster#open}. */
+    /** Sets the processes' hosts (default: loopback). Not kept for {@link LocalCluster#open}. */
     public LocalClusterContext places(final ProcessPlaces of) {
         places = of;
         return this;
@@ -154,7 +147,7 @@ public final class LocalClusterContext {
         return places;
     }
 
-    /** Threads and idle strategies of the nodes: dev (default) or low-latency. */
+    /** Sets the nodes' threading profile: dev (default) or low-latency. */
     public LocalClusterContext profile(final String name) {
         profile = name;
         given.add(ProcessSettings.PROFILE);
@@ -165,7 +158,7 @@ public final class LocalClusterContext {
         return profile;
     }
 
-    /** Fail-over timings of the nodes: default or fast. */
+    /** Sets the nodes' fail-over timings: default or fast. */
     public LocalClusterContext failoverProfile(final String name) {
         failoverProfile = name;
         given.add(ProcessSettings.FAILOVER_PROFILE);
@@ -177,8 +170,7 @@ public final class LocalClusterContext {
     }
 
     /**
-     * Memory that each worker offers to sandboxes, in MB. Synthetic sandboxes are counted but use
-     * none of it.
+     * Sets the memory that each worker offers. Synthetic sandboxes count against it but use none.
      */
     public LocalClusterContext workerMemoryMb(final int mb) {
         workerMemoryMb = mb;
@@ -190,12 +182,11 @@ public final class LocalClusterContext {
         return workerMemoryMb;
     }
 
-    /** Room for all synthetic sandboxes: they take no memory, but theirs is counted. */
+    /** Gives workers enough nominal memory for any number of synthetic sandboxes. */
     public LocalClusterContext workersHaveRoom() {
         return workerMemoryMb(1_048_576);
     }
 
-    /** Most sandboxes of each worker. */
     public LocalClusterContext workerMaxSandboxes(final int count) {
         workerMaxSandboxes = count;
         given.add(ProcessSettings.WORKER_SANDBOXES);
@@ -207,8 +198,7 @@ public final class LocalClusterContext {
     }
 
     /**
-     * Main class of the nodes: {@code io.berth.node.BerthNode}, or one that runs it with a fault in
-     * it, for drills. Not kept for {@link LocalCluster#open}.
+     * Replaces the nodes' main class, to inject a fault. Not kept for {@link LocalCluster#open}.
      */
     public LocalClusterContext nodeMain(final String className) {
         nodeMain = className;
@@ -219,7 +209,7 @@ public final class LocalClusterContext {
         return nodeMain;
     }
 
-    /** Main class of the workers, as {@link #nodeMain(String)}. */
+    /** Replaces the workers' main class, like {@link #nodeMain(String)}. */
     public LocalClusterContext workerMain(final String className) {
         workerMain = className;
         return this;
@@ -229,7 +219,6 @@ public final class LocalClusterContext {
         return workerMain;
     }
 
-    /** One more JVM option for every node. */
     public LocalClusterContext nodeJvmOption(final String option) {
         nodeJvmOptions.add(option);
         return this;
@@ -239,7 +228,6 @@ public final class LocalClusterContext {
         return List.copyOf(nodeJvmOptions);
     }
 
-    /** One more JVM option for every worker. */
     public LocalClusterContext workerJvmOption(final String option) {
         workerJvmOptions.add(option);
         return this;
@@ -249,7 +237,7 @@ public final class LocalClusterContext {
         return List.copyOf(workerJvmOptions);
     }
 
-    /** One more property of every node; wins over what the cluster sets. */
+    /** Adds a property to every node, overriding the generated settings. */
     public LocalClusterContext nodeProperty(final String key, final String value) {
         nodeProperties.put(key, value);
         return this;
@@ -259,7 +247,7 @@ public final class LocalClusterContext {
         return Map.copyOf(nodeProperties);
     }
 
-    /** One more property of every worker; wins over what the cluster sets. */
+    /** Adds a property to every worker, overriding the generated settings. */
     public LocalClusterContext workerProperty(final String key, final String value) {
         workerProperties.put(key, value);
         return this;
@@ -269,18 +257,18 @@ public final class LocalClusterContext {
         return Map.copyOf(workerProperties);
     }
 
-    /** One more label of one worker. @param worker from 0. */
+    /** Adds a label to the worker with this zero-based index. */
     public LocalClusterContext workerLabel(final int worker, final String label) {
         workerLabels.merge(worker, label, (labels, another) -> labels + "," + another);
         return this;
     }
 
-    /** The labels of a worker, separated by commas. */
+    /** Returns a worker's labels, separated by commas. */
     public String workerLabels(final int worker) {
         return workerLabels.getOrDefault(worker, "");
     }
 
-    /** Number of front ends; none by default. */
+    /** Sets the number of front ends (default: 0). */
     public LocalClusterContext frontEnds(final int count) {
         frontEnds = count;
         return this;
@@ -290,7 +278,7 @@ public final class LocalClusterContext {
         return frontEnds;
     }
 
-    /** Port of the first front end; 0 (default): the one that it had, or a free one. */
+    /** Sets the first front end's port. The default, 0, means its previous port or a free one. */
     public LocalClusterContext httpPort(final int port) {
         httpPort = port;
         return this;
@@ -300,7 +288,6 @@ public final class LocalClusterContext {
         return httpPort;
     }
 
-    /** One more property of every front end. */
     public LocalClusterContext frontEndProperty(final String key, final String value) {
         frontEndProperties.put(key, value);
         return this;
@@ -310,7 +297,6 @@ public final class LocalClusterContext {
         return frontEndProperties;
     }
 
-    /** One more JVM option for every front end. */
     public LocalClusterContext frontEndJvmOption(final String option) {
         frontEndJvmOptions.add(option);
         return this;
@@ -320,14 +306,15 @@ public final class LocalClusterContext {
         return List.copyOf(frontEndJvmOptions);
     }
 
-    /** Whether this key was set here. */
+    /** Returns whether this key was set explicitly. */
     boolean isGiven(final String key) {
         return given.contains(key);
     }
 
     /**
-     * Takes what was not given from the cluster that is in the directory. @throws UserError when
-     * other numbers of nodes or workers were given.
+     * Takes the values that were not set explicitly from the existing cluster.
+     *
+     * @throws UserError if a different number of nodes or workers was set.
      */
     public void takeUp(final ClusterDescription stored) {
         final int storedNodes = stored.nodePorts().size();
@@ -349,10 +336,7 @@ public final class LocalClusterContext {
         records |= ProcessSettings.records(directory);
     }
 
-    /**
-     * Checks every value and makes the directory. @throws UserError with one line about the first
-     * value that is wrong.
-     */
+    /** Creates the directory, after throwing {@link UserError} for the first invalid value. */
     public LocalClusterContext conclude() {
         check(
                 nodes >= 1 && nodes <= MAX_PROCESSES && nodes % 2 == 1,
@@ -393,14 +377,14 @@ public final class LocalClusterContext {
         return this;
     }
 
-    /** Also for a cluster that is opened: its processes must restart as they were started. */
+    /** Tunes the JIT options. Opened clusters need this too, to restart with the same options. */
     LocalClusterContext fitJvmsToMachine() {
         return fitJvmsTo(Runtime.getRuntime().availableProcessors());
     }
 
     LocalClusterContext fitJvmsTo(final int cpus) {
         if (cpus < nodes + workers) {
-            // Seven optimising compilers take a small machine's processors from what they compile.
+            // On a small machine, the JVMs' C2 compilers would starve the processes of CPU.
             addUnlessChosen(nodeJvmOptions, List.of(COMPILERS + 1));
             addUnlessChosen(workerJvmOptions, THRIFTY_COMPILER);
             addUnlessChosen(frontEndJvmOptions, THRIFTY_COMPILER);
@@ -408,7 +392,7 @@ public final class LocalClusterContext {
         return this;
     }
 
-    /** A caller that has chosen the compilers gets them with the JVM's own settings. */
+    /** Adds the JIT options, unless the caller has set -XX:TieredStopAtLevel. */
     private static void addUnlessChosen(final List<String> options, final List<String> compilers) {
         if (options.stream().noneMatch(option -> option.startsWith(COMPILERS))) {
             options.addAll(0, compilers);

@@ -29,7 +29,7 @@ import java.util.Properties;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** The front ends of a local cluster: their settings, their ports and their start. */
+/** Configures and starts the front ends of a local cluster. */
 public final class LocalFrontEnds {
     static final String PREFIX = "front-end-";
     static final String FILE = "front-end.properties";
@@ -54,7 +54,7 @@ public final class LocalFrontEnds {
         this.processes = processes;
     }
 
-    /** As many as are wanted, or as the directory has. */
+    /** Returns the wanted number of front ends, or more if the directory already has more. */
     static int count(final Path directory, final int wanted) {
         int count = wanted;
         while (Files.exists(directory.resolve(PREFIX + count).resolve(FILE))) {
@@ -63,7 +63,7 @@ public final class LocalFrontEnds {
         return count;
     }
 
-    /** The settings of the first front end of the cluster in a directory. */
+    /** Returns the settings file of the cluster's first front end. */
     public static Path settingsIn(final Path directory) {
         return directory.resolve(PREFIX + 0).resolve(FILE);
     }
@@ -72,7 +72,7 @@ public final class LocalFrontEnds {
         return processes;
     }
 
-    /** Where front end {@code index} was started last, such as {@code http://127.0.0.1:9000}. */
+    /** Returns the URL at which a front end last started, such as {@code http://127.0.0.1:9000}. */
     public String url(final int index) {
         final LocalProcess process = processes.get(index);
         return (hasTls(process) ? "https://" : "http://") + process.httpAddress();
@@ -87,18 +87,18 @@ public final class LocalFrontEnds {
         }
     }
 
-    /** The file of their access keys; null: they have none. */
+    /** Returns the front ends' access key file, or null if they have none. */
     public Path accessKeys() {
         return ProcessProperties.load(settingsIn(cluster.directory()))
                 .path(FrontEndSettings.ACCESS_KEYS);
     }
 
-    /** Where commands make that file. */
+    /** Returns the default location of the access key file. */
     private Path ownAccessKeys() {
         return cluster.directory().resolve(OWN_ACCESS_KEYS);
     }
 
-    /** Writes their settings, and refuses a port that can't be had before anything starts. */
+    /** Writes the front ends' settings. Throws if the requested port is unavailable. */
     void layOut() throws IOException {
         if (context.httpPort() != 0) {
             checkGivenPort(processes.get(0), context.httpPort());
@@ -107,7 +107,7 @@ public final class LocalFrontEnds {
             final Map<String, String> settings = PropertiesFile.read(file(process));
             settings.put(FrontEndSettings.INGRESS, cluster.ingress());
             settings.putIfAbsent(HttpAddress.KEY, HOST + ':' + freePort());
-            // Before 'cluster stop' loses its patience.
+            // Finish draining before 'cluster stop' kills the process.
             settings.putIfAbsent(FrontEndSettings.DRAIN, "5s");
             // The directory may have been moved or copied.
             if (Path.of(settings.getOrDefault(FrontEndSettings.ACCESS_KEYS, ""))
@@ -135,7 +135,7 @@ public final class LocalFrontEnds {
         }
     }
 
-    /** Gives each of them a setting, from its next start on. */
+    /** Changes a setting of every front end, effective at its next start. */
     void set(final String key, final Path value) throws IOException {
         for (final LocalProcess process : processes) {
             PropertiesFile.update(file(process), Map.of(key, value.toString()));
@@ -143,10 +143,8 @@ public final class LocalFrontEnds {
     }
 
     /**
-     * Gives them access keys, and stops those that run without: they would let every user of this
-     * host into a cell that requires keys.
-     *
-     * @return whether one was stopped.
+     * Configures access keys, and stops front ends that run without them, which would let any user
+     * of this host into a cluster that requires keys. Returns whether one was stopped.
      */
     public boolean requireAccessKeys() {
         try {
@@ -162,19 +160,19 @@ public final class LocalFrontEnds {
         return !open.isEmpty();
     }
 
-    /** Its settings do not tell: they may be newer than the process. */
+    /** Probes whether no access key is needed. The settings may be newer than the process. */
     private static boolean isOpen(final LocalProcess process) {
         return process.isRunning()
                 && !get(process, "/2016-08-19/account-settings")
                         .contains("MissingAuthenticationTokenException");
     }
 
-    /** Starts those that do not run, and waits until they listen. */
+    /** Starts the stopped front ends and waits until they listen. */
     public void start() {
         try {
             for (final LocalProcess process : processes) {
                 final int given = process == processes.get(0) ? context.httpPort() : 0;
-                // Another cluster that starts now may take the port first.
+                // Retry, because another cluster that is starting may take the port first.
                 for (int i = 0; i < MAX_TRIES && !process.isRunning(); i++) {
                     startAt(process, given);
                     if (given != 0 || process.exitCode().orElse(0) == BerthFrontEnd.USAGE) {
@@ -201,7 +199,7 @@ public final class LocalFrontEnds {
         await(process, "listen", () -> saysThatItListens(process, logged));
     }
 
-    /** Whoever answers at its port may be another. */
+    /** Checks the log instead of the port, where another process might be listening. */
     private static boolean saysThatItListens(final LocalProcess process, final long from) {
         try (InputStream log = Files.newInputStream(process.logFile())) {
             log.skipNBytes(from);
@@ -211,7 +209,7 @@ public final class LocalFrontEnds {
         }
     }
 
-    /** Has the workers that start from now on tell their functions where the first one is. */
+    /** Configures workers, from their next start, to give functions the first front end's URL. */
     void tellWorkers() {
         try {
             for (final LocalProcess worker : cluster.workers()) {
@@ -224,7 +222,7 @@ public final class LocalFrontEnds {
         }
     }
 
-    /** Waits until each has its session with the cell. */
+    /** Waits until every front end has a session with the cluster. */
     public void awaitReady() {
         processes.forEach(
                 process -> await(process, "reach the cluster", () -> answers(process, "/ready")));
@@ -242,12 +240,12 @@ public final class LocalFrontEnds {
         }
     }
 
-    /** Whether it answers a path with 200. */
+    /** Returns whether a GET of the path returns status 200. */
     static boolean answers(final LocalProcess process, final String path) {
         return get(process, path).startsWith("HTTP/1.1 200");
     }
 
-    /** Head and body of its answer; empty: there is none. */
+    /** Returns the raw HTTP response, or an empty string if the request fails. */
     private static String get(final LocalProcess process, final String path) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             final InetSocketAddress address = address(process);

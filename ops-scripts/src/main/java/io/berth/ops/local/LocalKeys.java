@@ -18,10 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * The key pairs of a local cluster: one for its operator, one for each worker, one for its front
- * ends.
- */
+/** Manages a local cluster's key pairs: for the operator, each worker and the front ends. */
 public final class LocalKeys {
     private static final String OPERATOR = "operator";
     private static final String FRONT_END = "front-end";
@@ -33,14 +30,13 @@ public final class LocalKeys {
     }
 
     /**
-     * Makes what is missing and has the cell know it; before the workers start.
+     * Generates missing keys and authorises them. Call it before the workers start.
      *
-     * @param require whether keys are required from now on; else that stays as it is.
+     * @param require true to require keys from now on, false to keep the current setting.
      */
     public void setUp(final AdminSession cell, final boolean require) {
         if (!require && cell.status().bookings() == null) {
-            return; // feature level 1 has no keys, and the released version must still read the
-            // settings
+            return; // Feature level 1 has no keys, and the older release must accept the settings.
         }
         final AccessList known = cell.listKeys().list();
         try {
@@ -103,12 +99,12 @@ public final class LocalKeys {
                     Files.createSymbolicLink(link, file(OPERATOR));
                 }
             } catch (final IOException ignored) {
-                // Left by another user. The link of another node will do, or BERTH_KEY.
+                // Another user owns this link. Another node's link or BERTH_KEY still works.
             }
         }
     }
 
-    /** Takes that back where no node runs. */
+    /** Removes the links that {@link #link} created, unless a node is still running. */
     void unlink() {
         if (cluster.nodes().stream().anyMatch(LocalProcess::isRunning)) {
             return;
@@ -119,7 +115,7 @@ public final class LocalKeys {
                     Files.delete(link);
                 }
             } catch (final IOException ignored) {
-                // Another command stops the cluster, too.
+                // Another command is stopping the cluster at the same time.
             }
         }
     }

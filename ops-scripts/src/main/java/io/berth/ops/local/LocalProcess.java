@@ -13,8 +13,8 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * One node or worker process of a local cluster: its command, its log file, its pid file. Knows it
- * again from another process by pid and start time. Not thread safe, except {@link #isRunning()}.
+ * One process of a local cluster, with its command, log and pid file. Other commands identify it by
+ * pid and start time. Not thread safe, except {@link #isRunning()}.
  */
 public final class LocalProcess {
     private static final Duration AFTER_KILL = Duration.ofSeconds(5);
@@ -36,27 +36,25 @@ public final class LocalProcess {
         this.aeronDirectory = aeronDirectory;
     }
 
-    /** node-0, worker-2 … */
+    /** Returns the name, such as node-0 or worker-2. */
     public String name() {
         return name;
     }
 
-    /** Where its properties, log and data are. */
     public Path directory() {
         return directory;
     }
 
-    /** Directory of its media driver in shared memory. */
     public Path aeronDirectory() {
         return aeronDirectory;
     }
 
-    /** Standard output and error of every start, one after the other. */
+    /** Returns the file to which every start appends its standard output and error. */
     public Path logFile() {
         return directory.resolve(name + ".log");
     }
 
-    /** What its JVM says about garbage collections; anew at every start. */
+    /** Returns the garbage collection log, which each start overwrites. */
     public Path gcLog() {
         return gcLogIn(directory);
     }
@@ -69,23 +67,23 @@ public final class LocalProcess {
         return directory.resolve("pid");
     }
 
-    /** There while it is to be down; a supervisor in another process sees it, too. */
+    /** Returns the marker file that tells a supervisor, in any JVM, not to restart the process. */
     private Path downFile() {
         return directory.resolve("down");
     }
 
-    /** The process that was started last in this directory, running or not. */
+    /** Returns the process that was last started in this directory, running or not. */
     public Optional<ProcessIdentity> identity() {
         return ProcessIdentity.read(pidFile())
                 .filter(started -> !started.isAlive() || !started.isElsewhere(directory));
     }
 
-    /** Whether the process that was started last lives; a stopped (SIGSTOP) one does. */
+    /** Returns whether the process is alive, even if it is paused by SIGSTOP. */
     public boolean isRunning() {
         return identity().map(ProcessIdentity::isAlive).orElse(false);
     }
 
-    /** Starts it; returns at once. */
+    /** Starts the process, without waiting for it to be ready. */
     public void start() {
         if (isRunning()) {
             throw new UserError(name + " is already running");
@@ -98,7 +96,7 @@ public final class LocalProcess {
                             .redirectInput(
                                     ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                             .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
-            // The properties files of a local cluster are the whole truth.
+            // Only the properties files may configure a local cluster, not the environment.
             builder.environment().keySet().removeIf(key -> key.startsWith("BERTH_"));
             Files.deleteIfExists(downFile());
             final Process process = builder.start();
@@ -113,14 +111,14 @@ public final class LocalProcess {
         }
     }
 
-    /** Whether this JVM started it. */
+    /** Returns whether this JVM started the process. */
     boolean isOwn() {
         return child != null;
     }
 
     /**
-     * Its exit code; empty while it runs, when it was not started by this JVM, or when it never
-     * was. One that a signal ended has 128 + the signal's number.
+     * Returns the exit code, which is 128 plus the signal number after a fatal signal. Returns
+     * empty while the process runs, or if this JVM did not start it.
      */
     public OptionalInt exitCode() {
         final Process process = child;
@@ -129,12 +127,12 @@ public final class LocalProcess {
                 : OptionalInt.of(process.exitValue());
     }
 
-    /** Whether it is to be down: somebody ended it, or is about to, and will start it again. */
+    /** Returns whether the process was stopped deliberately, or is about to be. */
     public boolean isMeantToBeDown() {
         return Files.exists(downFile());
     }
 
-    /** Says that it is to be down until {@link #start()}; no {@link Supervisor} starts it. */
+    /** Prevents any {@link Supervisor} from restarting the process until {@link #start()}. */
     public void keepDown() {
         try {
             if (Files.isDirectory(directory)) {
@@ -145,14 +143,11 @@ public final class LocalProcess {
         }
     }
 
-    /**
-     * Ends it, gracefully where it does so in time, and keeps it down. @return whether it ended by
-     * itself.
-     */
+    /** Stops the process and keeps it down. Returns false if it had to be killed. */
     public boolean stop(final Duration grace) {
         keepDown();
         signal(Signal.TERM);
-        // One that is stopped (SIGSTOP) would not notice.
+        // A process paused by SIGSTOP must resume to handle SIGTERM.
         signal(Signal.CONT);
         if (awaitExit(grace)) {
             return true;
@@ -162,27 +157,27 @@ public final class LocalProcess {
         return false;
     }
 
-    /** Sends a signal. @return whether the process was there to get it. */
+    /** Sends a signal, and returns whether the process existed to receive it. */
     public boolean signal(final Signal signal) {
         return identity().map(signal::sendTo).orElse(false);
     }
 
-    /** Waits for its end. @return whether it has ended. */
+    /** Waits for the process to exit. Returns false on timeout. */
     public boolean awaitExit(final Duration limit) {
         return Await.until(limit, () -> !isRunning());
     }
 
-    /** A counter of its own by its label; 0 while it does not run or has none. */
+    /** Returns the counter with this label, or 0 if it is missing or the process is down. */
     public long counter(final String label) {
         return CounterFile.of(this).labelled(label).orElse(0);
     }
 
-    /** The newest counter of a type, likewise. */
+    /** Returns the newest counter of this type, or 0 if it is missing or the process is down. */
     public long counter(final int typeId) {
         return CounterFile.of(this).ofType(typeId).orElse(0);
     }
 
-    /** The last line of its log that is not blank: what it said before it ended. */
+    /** Returns the last non-blank log line, which usually explains an exit. */
     public String lastLogLine() {
         try {
             final List<String> lines = Files.readAllLines(logFile());
@@ -197,7 +192,7 @@ public final class LocalProcess {
         return "it printed nothing; log: " + logFile();
     }
 
-    /** Where it serves its metrics, as {@code host:port}; null: nowhere. */
+    /** Returns the metrics address as {@code host:port}, or null if there is none. */
     public String httpAddress() {
         return ProcessSettings.httpAddress(directory());
     }

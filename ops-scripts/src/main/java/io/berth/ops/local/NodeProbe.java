@@ -11,11 +11,11 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Looks at a few counters of one node often: keeps its counters file mapped, where {@link NodeView}
- * reads all of it anew. Follows the node over restarts. Not thread safe.
+ * Polls a few counters of one node cheaply, by keeping its counters file mapped; {@link NodeView}
+ * rereads the whole file. Keeps working across node restarts. Not thread safe.
  */
 public final class NodeProbe implements AutoCloseable {
-    /** What is read where there is no such counter (yet). */
+    /** The value of a counter that does not exist. */
     public static final long ABSENT = -1;
 
     private static final int[] TYPES = {
@@ -36,7 +36,7 @@ public final class NodeProbe implements AutoCloseable {
         Arrays.fill(values, ABSENT);
     }
 
-    /** Reads the counters; those of a node that does not run are absent. */
+    /** Reads the counters. All are {@link #ABSENT} while the node is down. */
     public void look() {
         final ProcessIdentity running =
                 process.identity().filter(ProcessIdentity::isAlive).orElse(null);
@@ -51,17 +51,17 @@ public final class NodeProbe implements AutoCloseable {
         }
     }
 
-    /** Code of its election's state, {@link ElectionState#CLOSED} while none runs; or absent. */
+    /** Returns the {@link ElectionState} code (CLOSED outside elections), or {@link #ABSENT}. */
     public long electionState() {
         return values[1];
     }
 
-    /** Its leadership term, or absent. */
+    /** Returns the leadership term, or {@link #ABSENT}. */
     public long term() {
         return values[2];
     }
 
-    /** Whether it leads, with its election over. */
+    /** Returns whether the node is the leader and has completed its election. */
     public boolean isLeader() {
         return values[0] == Cluster.Role.LEADER.code() && values[1] == ElectionState.CLOSED.code();
     }
@@ -105,7 +105,7 @@ public final class NodeProbe implements AutoCloseable {
                 return;
             }
         } catch (final IndexOutOfBoundsException | IllegalArgumentException ex) {
-            // Not complete yet.
+            // The driver has not finished writing the file yet.
         }
         IoUtil.unmap(file);
     }

@@ -11,9 +11,8 @@ import java.util.List;
 import org.agrona.IoUtil;
 
 /**
- * Ends a cluster whose command was killed and could not do so itself (SIGKILL, no memory). A shell
- * waits for a word of the command; where the line to it breaks off instead, it starts {@link
- * #main}.
+ * Stops a cluster whose parent command was killed, for example by SIGKILL. A shell waits for a line
+ * from the command, and runs {@link #main} if the pipe closes without one.
  */
 final class OrphanWatch implements AutoCloseable {
     private static final Duration AFTER_KILL = Duration.ofSeconds(5);
@@ -24,11 +23,7 @@ final class OrphanWatch implements AutoCloseable {
         this.shell = shell;
     }
 
-    /**
-     * Watches from now on.
-     *
-     * @param temporary whether the directory goes as well.
-     */
+    /** Starts watching. If {@code temporary} is true, the cleanup also deletes the directory. */
     static OrphanWatch over(final Path directory, final boolean temporary) throws IOException {
         final List<String> command = new ArrayList<>(JavaCommand.inSessionOfItsOwn());
         command.addAll(List.of("/bin/sh", "-c", "read -r word || exec \"$@\"", "berth-watch"));
@@ -48,17 +43,17 @@ final class OrphanWatch implements AutoCloseable {
                         .start());
     }
 
-    /** Says that the command ends its cluster itself. */
+    /** Dismisses the watching shell, because the command stops the cluster itself. */
     @Override
     public void close() {
         try (var line = shell.getOutputStream()) {
             line.write('\n');
         } catch (final IOException ex) {
-            // The shell is gone: nothing waits for the word.
+            // The shell has already exited.
         }
     }
 
-    /** Arguments: the directory of the cluster, {@code --delete}. */
+    /** Takes the cluster's directory and an optional {@code --delete}. */
     public static void main(final String[] args) {
         final Path directory = Path.of(args[0]);
         if (ClusterDescription.isIn(directory)) {
@@ -71,11 +66,11 @@ final class OrphanWatch implements AutoCloseable {
         if (args.length > 1 && Files.isDirectory(directory)) {
             IoUtil.delete(directory.toFile(), true);
         }
-        // The command had a driver of its own.
+        // Also remove the directory of the killed command's own media driver.
         DriverDirectory.clearAbandoned();
     }
 
-    /** The command may have died before it had written down what it had started. */
+    /** Kills processes for which the command died before it could write a pid file. */
     private static void endUnknown(final Path home) {
         final List<ProcessHandle> unknown =
                 ProcessHandle.allProcesses()

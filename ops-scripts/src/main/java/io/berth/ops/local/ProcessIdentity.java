@@ -8,17 +8,15 @@ import java.time.Instant;
 import java.util.OptionalLong;
 
 /**
- * A process that cannot be mistaken for another: its pid and when it started. Pids are used again;
- * a signal goes out only while both still fit.
+ * Identifies a process by pid and start time, so that a reused pid never receives its signals.
  *
- * @param pid process id.
- * @param startTime clock ticks after boot as {@code /proc/<pid>/stat} has them; where there is no
- *     /proc, milliseconds since 1970.
+ * @param startTime clock ticks after boot from {@code /proc/<pid>/stat}, or epoch milliseconds on
+ *     systems without /proc.
  */
 public record ProcessIdentity(long pid, long startTime) {
     private static final int START_TIME_AFTER_COMMAND = 19;
 
-    /** The identity of a process that runs now, empty when there is none with this pid. */
+    /** Returns the identity of the running process with this pid, or empty if there is none. */
     public static java.util.Optional<ProcessIdentity> of(final long pid) {
         final OptionalLong start = startTimeOf(pid);
         return start.isPresent()
@@ -26,9 +24,7 @@ public record ProcessIdentity(long pid, long startTime) {
                 : java.util.Optional.empty();
     }
 
-    /**
-     * Reads what {@link #write} wrote; empty when the file is missing or does not hold an identity.
-     */
+    /** Reads a pid file. Returns empty if the file is missing or malformed. */
     public static java.util.Optional<ProcessIdentity> read(final Path pidFile) {
         try {
             final String[] parts = Files.readString(pidFile).strip().split(" ");
@@ -41,26 +37,25 @@ public record ProcessIdentity(long pid, long startTime) {
         }
     }
 
-    /** Writes pid and start time to a pid file. */
     public void write(final Path pidFile) throws IOException {
         Files.writeString(pidFile, pid + " " + startTime + System.lineSeparator());
     }
 
-    /** Whether this very process still runs (a zombie does not). */
+    /** Returns whether this process still exists and is not a zombie. */
     public boolean isAlive() {
         final OptionalLong start = startTimeOf(pid);
         return start.isPresent() && start.getAsLong() == startTime;
     }
 
     /**
-     * Whether it certainly works in another directory than this one: a pid file that was copied
-     * names a process of the original. A directory that was moved stays the same one.
+     * Returns whether the process certainly runs in another directory, as it does when the pid file
+     * was copied from another cluster. A moved directory still counts as the same.
      */
     boolean isElsewhere(final Path home) {
         try {
             return !Files.isSameFile(Path.of("/proc", Long.toString(pid), "cwd"), home);
         } catch (final IOException ex) {
-            // Without /proc, or for another user's process, its command line has to say it.
+            // Without /proc, or for another user's process, fall back to the command line.
             return ProcessHandle.of(pid)
                     .flatMap(handle -> handle.info().commandLine())
                     .filter(command -> !command.contains(home + File.separator))
@@ -68,10 +63,7 @@ public record ProcessIdentity(long pid, long startTime) {
         }
     }
 
-    /**
-     * Whether this very process is stopped by a signal (SIGSTOP) or a debugger, where that can be
-     * seen.
-     */
+    /** Returns whether /proc shows this process as paused by SIGSTOP or a debugger. */
     public boolean isStopped() {
         final String[] fields = fieldsOf(pid);
         return fields != null
@@ -79,12 +71,11 @@ public record ProcessIdentity(long pid, long startTime) {
                 && fields[0].equalsIgnoreCase("T");
     }
 
-    /** What /proc says of a process, from its state on; null: nothing. */
+    /** Returns the fields of /proc/PID/stat from the state onward, or null if unavailable. */
     private static String[] fieldsOf(final long pid) {
         try {
             final String text = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-            // The command, in parentheses, may hold spaces and parentheses: fields are counted
-            // after its end.
+            // Count fields from the last ')', as the command may contain spaces and parentheses.
             final String[] fields = text.substring(text.lastIndexOf(')') + 2).split(" ");
             return fields.length > START_TIME_AFTER_COMMAND ? fields : null;
         } catch (final IOException | IndexOutOfBoundsException ex) {
@@ -92,7 +83,7 @@ public record ProcessIdentity(long pid, long startTime) {
         }
     }
 
-    /** Start time of a live process; empty when there is none or it is a zombie. */
+    /** Returns the start time, or empty if the process does not exist or is a zombie. */
     private static OptionalLong startTimeOf(final long pid) {
         final String[] fields = fieldsOf(pid);
         if (fields == null) {

@@ -3,11 +3,11 @@ package io.berth.ops.local;
 import java.util.List;
 
 /**
- * Where the processes of a local cluster are: the address of each, and what starts it there. On
- * loopback by default; in network namespaces for drills that cut links.
+ * Assigns an address and a launcher to each process of a local cluster. The default is loopback;
+ * drills that cut links use network namespaces.
  */
 public interface ProcessPlaces {
-    /** Everything on loopback, started as it is. */
+    /** Runs every process directly, on loopback. */
     ProcessPlaces LOOPBACK =
             new ProcessPlaces() {
                 @Override
@@ -21,19 +21,11 @@ public interface ProcessPlaces {
                 }
             };
 
-    /**
-     * Address that a process binds and that others reach it at.
-     *
-     * @param process its name: node-0, worker-2 …
-     * @return an IP literal.
-     */
+    /** Returns the IP literal on which the named process, such as node-0, listens. */
     String host(String process);
 
     /**
-     * What goes before the command of a process, as {@code ip netns exec NAME}. It must become the
-     * command in the same process, so that the pid stays.
-     *
-     * @param process its name: node-0, worker-2 …
+     * Returns a command prefix such as {@code ip netns exec NAME}. It must exec, to keep the pid.
      */
     List<String> launcher(String process);
 }

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The properties files of a local cluster's processes. Addresses and directories are the cluster's;
- * of the settings, those that were given are written, and what a file has otherwise stays.
+ * Writes the properties files of a local cluster's processes. Addresses and directories are always
+ * written. A stored setting is replaced only if it was given explicitly.
  */
 public final class ProcessSettings {
     static final String PROFILE = "berth.profile";
@@ -64,8 +64,8 @@ public final class ProcessSettings {
     }
 
     /**
-     * Whether the cluster in this directory was laid out in another one, where it still is: the
-     * files were copied, and what runs belongs to the original.
+     * Returns whether the directory is a copy of a cluster that still exists elsewhere. Any running
+     * processes then belong to the original.
      */
     static boolean isCopy(final Path directory) {
         try {
@@ -82,7 +82,7 @@ public final class ProcessSettings {
         }
     }
 
-    /** Whether the workers of the cluster in a directory record a history. */
+    /** Returns whether the workers of the cluster in this directory record a history. */
     static boolean records(final Path directory) {
         try {
             return PropertiesFile.read(directory.resolve("worker-0").resolve(WORKER_FILE))
@@ -92,7 +92,7 @@ public final class ProcessSettings {
         }
     }
 
-    /** What was given and differs from what the files have, as {@code key=new (was old)}. */
+    /** Returns the given settings that differ from the files, as {@code key=new (was old)}. */
     List<String> changes() {
         return new ArrayList<>(changes);
     }
@@ -130,12 +130,12 @@ public final class ProcessSettings {
         files.put(file, written);
     }
 
-    /** The history of a copy is its own. */
+    /** Matches the history path, which differs in a copied cluster but is not a user's change. */
     private static boolean isOwnPath(final String key, final String old) {
         return key.equals(HISTORY) && old != null;
     }
 
-    /** Labels and history stand here only where they were given. */
+    /** Labels and history always count as given, because they have no default value. */
     private boolean isGiven(final String key) {
         return context.isGiven(key) || key.equals(WORKER_LABELS) || key.equals(HISTORY);
     }
@@ -185,14 +185,14 @@ public final class ProcessSettings {
         return settings;
     }
 
-    /** On the number of one of its UDP ports, which was found free for TCP as well. */
+    /** Serves HTTP on the number of one of the process's UDP ports, which is free for TCP too. */
     private void serveHttp(final Map<String, String> settings, final int port) {
         if (context.isToStay()) {
             settings.put(HttpAddress.KEY, "127.0.0.1:" + port);
         }
     }
 
-    /** Where the process with this directory serves its metrics; null: nowhere. */
+    /** Returns the metrics address of the process in this directory, or null if it has none. */
     static String httpAddress(final Path directory) {
         final Path file =
                 Stream.of(NODE_FILE, LocalFrontEnds.FILE)

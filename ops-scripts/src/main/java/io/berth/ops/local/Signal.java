@@ -6,13 +6,13 @@ import java.util.concurrent.TimeUnit;
 
 /** A signal for a process. */
 public enum Signal {
-    /** Ends it at once. */
+    /** Terminates the process immediately. */
     KILL(9),
-    /** Asks it to end gracefully. */
+    /** Asks the process to exit gracefully. */
     TERM(15),
-    /** Stops it until CONT. */
+    /** Pauses the process until CONT. */
     STOP(19),
-    /** Lets it go on. */
+    /** Resumes a paused process. */
     CONT(18);
 
     private static final long LIMIT_S = 5;
@@ -23,14 +23,11 @@ public enum Signal {
         this.number = number;
     }
 
-    /** Its number with the system. */
     public int number() {
         return number;
     }
 
-    /**
-     * Sends this signal, only if the process is still the one meant. @return whether it was sent.
-     */
+    /** Sends this signal unless the process has exited. Returns whether it was sent. */
     public boolean sendTo(final ProcessIdentity process) {
         if (!process.isAlive()) {
             return false;
@@ -45,7 +42,7 @@ public enum Signal {
         return byCommand(process);
     }
 
-    /** For what Java has no call for; takes some milliseconds. */
+    /** Runs {@code kill} for signals that Java cannot send, which takes a few milliseconds. */
     private boolean byCommand(final ProcessIdentity process) {
         try {
             final Process kill =

@@ -4,14 +4,9 @@ import io.berth.ops.CheckFailed;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/**
- * What a {@link Supervisor} knows of one process and does about it; one thread steps, others read
- * the counts.
- */
+/** A {@link Supervisor}'s state for one process. One thread steps it; others read the counts. */
 final class SupervisedProcess {
-    /**
-     * Exit code of a node or worker whose configuration is wrong: another try ends the same way.
-     */
+    /** The exit code for an invalid configuration, which a restart would not fix. */
     static final int CONFIGURATION = 2;
 
     private static final long CHECK_INTERVAL_NS = 1_000_000_000L;
@@ -32,18 +27,15 @@ final class SupervisedProcess {
     private volatile boolean gaveUp;
 
     private enum State {
-        /** Never seen running: nobody has asked for it yet. */
+        /** The process has never been seen running. */
         UNKNOWN,
         RUNNING,
-        /** Waits for its restart. */
+        /** The process has exited and is waiting for its restart. */
         ENDED,
-        /** Not started again before somebody else does so. */
+        /** The process stays down until something else starts it. */
         DOWN
     }
 
-    /**
-     * @param starter starts the process.
-     */
     SupervisedProcess(
             final LocalProcess process,
             final Consumer<LocalProcess> starter,
@@ -60,22 +52,21 @@ final class SupervisedProcess {
         return process;
     }
 
-    /** How often it was started again. */
     int restarts() {
         return restarts;
     }
 
-    /** Whether its exit code said that another start is no use. */
+    /** Returns whether restarts were abandoned because the configuration is invalid. */
     boolean gaveUp() {
         return gaveUp;
     }
 
-    /** Whether it runs or will be started again. */
+    /** Returns whether the process is running or will be restarted. */
     boolean isWatched() {
         return state == State.RUNNING || state == State.ENDED;
     }
 
-    /** Looks once, and does what is due. */
+    /** Polls the process once, and restarts or kills it if that is due. */
     void step(final long nowNs) {
         final ProcessIdentity last = process.identity().orElse(null);
         if (last != null && last.isAlive()) {
@@ -83,7 +74,7 @@ final class SupervisedProcess {
             return;
         }
         if (last != null && !last.equals(seen)) {
-            // Started and ended since the last look.
+            // The process started and exited since the last poll.
             takeUp(last, nowNs);
         }
         if (state == State.RUNNING) {
@@ -122,8 +113,8 @@ final class SupervisedProcess {
     }
 
     /**
-     * Whether its media driver and what it is there for are at work, by its counters. The driver's
-     * heartbeat is a time by its own clock, so it counts that it moves.
+     * Returns whether the process makes progress: its agent has counters and its media driver's
+     * heartbeat has changed. The heartbeat uses the driver's clock, so only a change counts.
      */
     private boolean works() {
         if (process.name().startsWith(LocalFrontEnds.PREFIX)) {
@@ -170,7 +161,7 @@ final class SupervisedProcess {
             state = State.DOWN;
             return;
         }
-        // Should the start itself fail: the next try.
+        // Schedule the next attempt first, in case this start fails.
         endsInARow++;
         dueNs = nowNs + limits.delay(endsInARow).toNanos();
         try {
@@ -184,7 +175,7 @@ final class SupervisedProcess {
         }
         endsInARow--;
         restarts++;
-        // It may end before the next look, and its exit code counts then, too.
+        // Track the process now, so that an exit before the next poll is handled too.
         process.identity().ifPresent(started -> takeUp(started, nowNs));
     }
 }

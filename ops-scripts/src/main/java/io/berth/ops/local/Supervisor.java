@@ -7,16 +7,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Keeps the processes of a local cluster running: starts one that ended by itself again, after a
- * delay that grows while it keeps ending; ends one with SIGKILL that lives and does no work, as one
- * that hangs in its shutdown; gives up on one whose configuration is wrong (exit code 2).
+ * Keeps a local cluster's processes running. It restarts a process that exits, with exponential
+ * backoff, kills one that hangs, and gives up on one with an invalid configuration (exit code 2).
  *
- * <p>Left alone is what was asked to end: {@link LocalProcess#keepDown()} or {@link
- * LocalProcess#stop} was called for it, in whatever process. An exit code does not say so: a
- * function may end its worker with 0. Left alone, too, is what has not run since the supervisor
- * began. A process that is stopped (SIGSTOP) is not ended, however long.
+ * <p>It does not restart a process for which any JVM called {@link LocalProcess#keepDown()} or
+ * {@link LocalProcess#stop}. The exit code cannot show that intent, as a function may exit its
+ * worker with 0. It also ignores processes that it never saw running, or that SIGSTOP has paused.
  *
- * <p>Works on a thread of its own between {@link #start()} and {@link #close()}.
+ * <p>Runs on its own thread between {@link #start()} and {@link #close()}.
  */
 public final class Supervisor implements Runnable, AutoCloseable {
     private static final long INTERVAL_MS = 50;
@@ -28,15 +26,12 @@ public final class Supervisor implements Runnable, AutoCloseable {
             new BackgroundThread("berth-supervisor", JOIN_MS, this::run);
     private volatile boolean looked;
 
-    /** Supervises every node and worker, with the default limits. */
+    /** Supervises all of the cluster's processes with the default limits. */
     public Supervisor(final LocalCluster cluster, final Consumer<String> events) {
         this(cluster, cluster.processes().toList(), SupervisorLimits.defaults(), events);
     }
 
-    /**
-     * @param supervised those of the cluster's processes to look after.
-     * @param events hears each thing it does as a line, on its thread.
-     */
+    /** Supervises only these processes. {@code events} is called on the supervisor's thread. */
     public Supervisor(
             final LocalCluster cluster,
             final List<LocalProcess> supervised,
@@ -57,13 +52,11 @@ public final class Supervisor implements Runnable, AutoCloseable {
                         .toList();
     }
 
-    /** Begins. */
     public Supervisor start() {
         thread.start();
         return this;
     }
 
-    /** How often a process was started again. */
     public int restarts(final LocalProcess process) {
         return processes.stream()
                 .filter(supervised -> supervised.process() == process)
@@ -71,13 +64,13 @@ public final class Supervisor implements Runnable, AutoCloseable {
                 .sum();
     }
 
-    /** Whether a process runs under its eyes, or will be started again by it. */
+    /** Returns whether the process is supervised, and is running or will be restarted. */
     public boolean watches(final LocalProcess process) {
         return processes.stream()
                 .anyMatch(supervised -> supervised.process() == process && supervised.isWatched());
     }
 
-    /** Processes that it will not start again because of their configuration. */
+    /** Returns the processes that are not restarted because their configuration is invalid. */
     public List<LocalProcess> givenUp() {
         return processes.stream()
                 .filter(SupervisedProcess::gaveUp)
@@ -85,12 +78,9 @@ public final class Supervisor implements Runnable, AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Waits until no process runs or will be started again, or the thread is interrupted, or this
-     * is closed.
-     */
+    /** Blocks until no process is running or due for a restart, or until closed or interrupted. */
     public void awaitNothingToDo() {
-        // What runs is seen at the first look only.
+        // Wait for the first poll; until then, no process is known to be running.
         while (!thread.isStopped()
                 && !Thread.currentThread().isInterrupted()
                 && (!looked || processes.stream().anyMatch(SupervisedProcess::isWatched))) {
@@ -113,15 +103,15 @@ public final class Supervisor implements Runnable, AutoCloseable {
         try {
             process.step(System.nanoTime());
         } catch (final UserError | CheckFailed ex) {
-            // Somebody else has started it meanwhile, or the cluster is being stopped, or the
-            // machine does not let it start: the next look shows which.
+            // Another command started the process, the cluster is stopping, or the start failed.
+            // The next poll finds out which.
             if (!thread.isStopped()) {
                 events.accept(process.process().name() + ": " + ex.getMessage());
             }
         }
     }
 
-    /** Ends supervision; the processes go on. */
+    /** Stops supervising and leaves the processes running. */
     @Override
     public void close() {
         thread.close();
