@@ -6,24 +6,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits on conditions, never longer than a deadline. */
+/** Polls a condition until it holds or a timeout expires. */
 public final class Await {
     private static final Duration INTERVAL = Duration.ofMillis(20);
 
     private Await() {}
 
-    /**
-     * Looks every 20 ms until the condition holds, the limit has passed or the thread is
-     * interrupted. @return whether it holds.
-     */
+    /** Polls the condition every 20 ms. Returns false on timeout or interrupt. */
     public static boolean until(final Duration limit, final BooleanSupplier condition) {
         return until(limit, INTERVAL, condition);
     }
 
     /**
-     * Looks every 20 ms until there is a value, and returns the one that was seen: by another look
-     * it may be gone. Gives up as {@link #until(Duration, BooleanSupplier)} does, and once it is
-     * hopeless.
+     * Polls every 20 ms until a value is present, and returns it; a later poll might not find it
+     * again. Returns empty on timeout or interrupt, or once {@code isHopeless} is true.
      */
     public static OptionalInt find(
             final Duration limit,
@@ -39,9 +35,7 @@ public final class Await {
         return seen[0];
     }
 
-    /**
-     * Looks every {@code interval}, for conditions that cost something. @return whether it holds.
-     */
+    /** Polls an expensive condition at the given interval. Returns whether it holds. */
     public static boolean until(
             final Duration limit, final Duration interval, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + limit.toNanos();

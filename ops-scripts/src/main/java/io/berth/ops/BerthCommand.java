@@ -36,8 +36,8 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The {@code berth} command. Exit codes: 0 done and all checks hold, 1 something that was checked
- * does not hold or could not be done, 2 the command line or a file is wrong.
+ * The {@code berth} command. Exits with 0 on success, 1 if a check or operation failed, and 2 if
+ * the command line or a file is invalid.
  */
 @Command(
         name = "berth",
@@ -69,7 +69,7 @@ import picocli.CommandLine.ParameterException;
     CompletionCommand.class
 })
 public final class BerthCommand {
-    /** Every command in the order of the help, also those that may not be there. */
+    /** All top-level commands in help order, including those that may not be installed. */
     static final List<String> ORDER = HelpPage.commands();
 
     private static final int FAILED = 1;
@@ -77,12 +77,11 @@ public final class BerthCommand {
 
     private BerthCommand() {}
 
-    /** Runs one command and ends the JVM with its exit code. */
     public static void main(final String[] args) {
         System.exit(execute(System.out, System.err, args));
     }
 
-    /** Runs one command. @return its exit code. */
+    /** Runs one command and returns its exit code. */
     public static int execute(final PrintStream out, final PrintStream err, final String... args) {
         try {
             JdkAccess.require();
@@ -98,12 +97,12 @@ public final class BerthCommand {
         }
     }
 
-    /** With all of its commands. */
+    /** Builds the parser with all subcommands. */
     static CommandLine commandLine(final PrintStream out, final PrintStream err) {
         return commandLine(out, err, new String[0]);
     }
 
-    /** With the commands that these words name, where they name one. */
+    /** Builds the parser with only the subcommands that {@code args} name, if they name any. */
     private static CommandLine commandLine(
             final PrintStream out, final PrintStream err, final String[] args) {
         final CommandLine commandLine =
@@ -157,7 +156,6 @@ public final class BerthCommand {
         return FAILED;
     }
 
-    /** Version of the distribution, from the manifest of the jar. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {

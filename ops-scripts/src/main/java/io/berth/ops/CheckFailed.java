@@ -1,6 +1,6 @@
 package io.berth.ops;
 
-/** What a command checks does not hold: told as one line, with exit code 1 and no stack trace. */
+/** A failed check or operation. Printed as one line without a stack trace; the exit code is 1. */
 public final class CheckFailed extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package io.berth.ops;
 import io.berth.ops.command.WritingCommand;
 import picocli.CommandLine;
 
-/** Makes commands, and tells those that write where to. */
+/** Creates command objects and gives each {@link WritingCommand} its output streams. */
 final class CommandFactory implements CommandLine.IFactory {
     private final CommandLine.IFactory defaults = CommandLine.defaultFactory();
     private final Output output;

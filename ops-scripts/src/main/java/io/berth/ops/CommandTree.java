@@ -10,8 +10,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * Puts the commands together that a command line names, and all of a level where it names none.
- * Reading the options of one takes milliseconds, and there are many.
+ * Builds picocli's command tree lazily, because reading each command's options takes milliseconds.
+ * At each level it adds only the named subcommand, or all subcommands if none is named.
  */
 final class CommandTree {
     private final CommandLine.IFactory factory;
@@ -37,7 +37,7 @@ final class CommandTree {
         final String word = level < words.length ? words[level] : "";
         Class<?> named = find(commands, word);
         if (type == BerthCommand.class && needsAll(named)) {
-            // Only where they may be meant: looking for them takes time.
+            // Service discovery is slow, so it runs only when these commands may be needed.
             addProofCommands(commands);
             named = find(commands, word);
         }

@@ -107,7 +107,7 @@ final class HelpPage extends Help {
         return abbreviatedSynopsis().replace("[OPTIONS]", required + "[OPTIONS]");
     }
 
-    /** Required options come first and shared ones last. Others stay as they are declared. */
+    /** Sorts required options first and shared options last, otherwise in declaration order. */
     @Override
     public Comparator<OptionSpec> createDefaultOptionSort() {
         return Comparator.comparing(

@@ -4,7 +4,7 @@ import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
 import java.io.PrintStream;
 
-/** Where commands write: results and progress to the one, errors to the other. */
+/** A command's two output streams: one for results and progress, and one for errors. */
 public final class Output {
     private final PrintStream out;
     private final PrintStream err;
@@ -14,22 +14,20 @@ public final class Output {
         this.err = err;
     }
 
-    /** Results. */
     public PrintStream out() {
         return out;
     }
 
-    /** Warnings and errors. */
     public PrintStream err() {
         return err;
     }
 
-    /** Prints what a function has said to {@link #err()}, without what would steer a terminal. */
+    /** Prints untrusted text to {@link #err()}, with control characters replaced. */
     public void tell(final String text) {
         text.lines().forEach(line -> err.println(PlainText.printable(line.replace("\t", "    "))));
     }
 
-    /** A line of progress, rewritten in place only where {@link #out()} is the terminal. */
+    /** Returns a progress line, which is rewritten in place if {@link #out()} is a terminal. */
     public ProgressLine progress() {
         return new ProgressLine(out, out == System.out && ProgressLine.isTerminal());
     }

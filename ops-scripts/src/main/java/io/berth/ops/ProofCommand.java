@@ -1,7 +1,4 @@
 package io.berth.ops;
 
-/**
- * A command that shows that Berth works, or measures it. {@code berth} has it where its library is
- * on the class path.
- */
+/** A test or benchmark command, which {@code berth} offers if its jar is on the class path. */
 public interface ProofCommand {}

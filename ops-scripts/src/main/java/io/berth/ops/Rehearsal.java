@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.jar.JarFile;
 
 /**
- * Loads the classes that short commands need, for the archive that {@code bin/berth} makes of them:
- * asks a cell that never answers, then loads what an answer would need.
+ * A training run for the class-data archive of {@code bin/berth}. It runs a command against a
+ * socket that never responds, and then loads the classes that a response would need.
  */
 final class Rehearsal {
     private static final List<String> WITH_AN_ANSWER =
@@ -60,7 +60,7 @@ final class Rehearsal {
         try {
             Class.forName(name.replace('/', '.'), false, Rehearsal.class.getClassLoader());
         } catch (final ClassNotFoundException | LinkageError ex) {
-            // It is loaded where it is needed.
+            // The class is left out of the archive and loaded on demand.
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.berth.ops;
 
 /**
- * Something the operator can put right: a bad flag, a file that cannot be read, no cluster in a
- * directory. Told as one line, with exit code 2 and no stack trace.
+ * An error that the user can fix, such as an invalid flag or an unreadable file. Printed as one
+ * line without a stack trace; the exit code is 2.
  */
 public class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;

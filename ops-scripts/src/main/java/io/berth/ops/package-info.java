@@ -1,2 +1,2 @@
-/** The {@code berth} command: its entry, its exit codes and where it prints. */
+/** The entry point of the {@code berth} command, its exit codes and its output streams. */
 package io.berth.ops;

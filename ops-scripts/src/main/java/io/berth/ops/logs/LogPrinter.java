@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Prints pages of logs: the lines as results, and apart from them which workers are missing. */
+/** Prints function logs to standard output, and unresponsive workers to standard error. */
 public final class LogPrinter {
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
@@ -23,7 +23,7 @@ public final class LogPrinter {
         this.isTextOnly = isTextOnly;
     }
 
-    /** A worker is named when it begins to be missing. */
+    /** Prints a page, and warns about each worker that has newly stopped responding. */
     public void print(final LogPage page) {
         page.lines().forEach(this::print);
         page.unanswered()
@@ -36,7 +36,7 @@ public final class LogPrinter {
         missing = page.unanswered().keySet();
     }
 
-    /** What is no line of the function. */
+    /** Prints a message of the command itself to standard error. */
     public void remark(final String text) {
         output.err().println("berth: " + PlainText.printable(text));
     }

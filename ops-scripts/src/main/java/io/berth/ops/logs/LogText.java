@@ -15,7 +15,7 @@ public final class LogText {
     private static final Pattern RUNTIME_FRAME =
             Pattern.compile("\\s+at (.*[ (])?(node:\\S+|<anonymous>\\)|java\\.base/.*)");
 
-    /** The runtime's own frames are hidden only below the bootstrap, not above the function. */
+    /** Whether the previous line was hidden. Only then are runtime frames hidden too. */
     private boolean isBelowBootstrap;
 
     /** Returns the text to show, or null if the line is hidden. */

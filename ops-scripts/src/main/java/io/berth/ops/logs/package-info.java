@@ -1,2 +1,2 @@
-/** The logs of functions on a terminal. */
+/** Formats function logs for a terminal. */
 package io.berth.ops.logs;

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Constants of enums as commands spell them, such as {@code least-loaded}. */
+/** Converts between enum constants and their command-line names, such as {@code least-loaded}. */
 public final class Choices {
-    /** Generated enums have these for what they do not know. */
+    /** The placeholder constants that SBE adds to generated enums. */
     private static final Set<String> NO_CHOICE = Set.of("SBE_UNKNOWN", "NULL_VAL");
 
     private Choices() {}
 
-    /** Everything that one may choose, in its order. */
+    /** Returns the selectable constants in declaration order. */
     public static <E extends Enum<E>> List<E> of(final Class<E> type) {
         return Stream.of(type.getEnumConstants())
                 .filter(constant -> !NO_CHOICE.contains(constant.name()))
@@ -25,17 +25,16 @@ public final class Choices {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** All names, as in {@code a, b, c}. */
+    /** Returns the names as {@code a, b, c}. */
     public static <E extends Enum<E>> String names(final Class<E> type) {
         return of(type).stream().map(Choices::nameOf).collect(Collectors.joining(", "));
     }
 
-    /** The same as {@code a, b or c}. */
+    /** Returns the names as {@code a, b or c}. */
     public static <E extends Enum<E>> String either(final Class<E> type) {
         return names(type).replaceFirst(", ([^,]*)$", " or $1");
     }
 
-    /** The constant of that name, or none. */
     public static <E extends Enum<E>> Optional<E> find(final Class<E> type, final String name) {
         return of(type).stream().filter(constant -> nameOf(constant).equals(name)).findFirst();
     }

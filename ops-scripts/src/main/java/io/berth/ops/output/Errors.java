@@ -4,11 +4,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 
-/** Turns exceptions into one line for a person. */
+/** Turns exceptions into one-line messages. */
 public final class Errors {
     private Errors() {}
 
-    /** One line that says what was wrong, also for exceptions whose message is only a file name. */
+    /** Returns the cause in one line, even if the exception's message is only a file name. */
     public static String reason(final Throwable failure) {
         if (failure instanceof NoSuchFileException) {
             return "no such file or directory";

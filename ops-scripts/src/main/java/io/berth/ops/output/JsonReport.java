@@ -15,11 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** Writes what a command found as one JSON object; the keys carry the units. */
+/** Writes a command's result as JSON. Keys include their unit. */
 public final class JsonReport {
     private JsonReport() {}
 
-    /** Made when the first report is written: it takes as long as many a command does. */
+    /** A lazy holder, because creating the mapper takes as long as many commands do. */
     private static final class Mapper {
         private static final ObjectMapper INSTANCE =
                 new ObjectMapper()
@@ -54,10 +54,7 @@ public final class JsonReport {
         }
     }
 
-    /**
-     * Writes a report, or a list of them, to a file, whole or not at all; nothing when {@code file}
-     * is null. Values are numbers, texts, truth values, lists and maps.
-     */
+    /** Atomically writes a report, or a list of reports. Does nothing if the file is null. */
     public static void write(final Path file, final Object report) {
         if (file == null) {
             return;
@@ -72,10 +69,7 @@ public final class JsonReport {
         }
     }
 
-    /**
-     * Says early that a file cannot be written, before a long measurement; nothing when {@code
-     * file} is null.
-     */
+    /** Throws if the file cannot be written. Does nothing if the file is null. */
     public static void checkWritable(final Path file) {
         if (file == null) {
             return;
@@ -84,7 +78,7 @@ public final class JsonReport {
         if (Files.isDirectory(file)) {
             throw new UserError("cannot write " + file + ": it is a directory");
         }
-        // The new file takes its place: a device would be gone.
+        // The report is renamed over the target, which would destroy a device file.
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new UserError("cannot write " + file + ": it is not a regular file");
         }

@@ -2,16 +2,16 @@ package io.berth.ops.output;
 
 import io.berth.wire.CpuLoad;
 
-/** Amounts of CPU as all commands print them. */
+/** Formats CPU figures consistently for all commands. */
 public final class LoadText {
     private LoadText() {}
 
-    /** Millicores as cores, such as {@code 1.5}. */
+    /** Formats millicores as cores, such as {@code 1.5}. */
     public static String cores(final long millicores) {
         return PlainText.number((double) millicores / CpuLoad.ONE);
     }
 
-    /** Demand divided by available CPU, such as {@code 0.50}. */
+    /** Formats a load (demand divided by available CPU), such as {@code 0.50}. */
     public static String load(final double load) {
         return ReportText.decimal(2, load);
     }

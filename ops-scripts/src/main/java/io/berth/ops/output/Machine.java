@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The machine a number was measured on; stands beside every result. */
+/** Describes this machine, for printing next to measurements. */
 public final class Machine {
     private Machine() {}
 
-    /** Processors, their model, memory, system and Java as one line. */
+    /** Returns the CPU count and model, memory, operating system and Java version in one line. */
     public static String describe() {
         return Runtime.getRuntime().availableProcessors()
                 + " cores"

@@ -2,18 +2,18 @@ package io.berth.ops.output;
 
 import java.util.regex.Pattern;
 
-/** Values as a person reads them on a terminal. */
+/** Formats values for a terminal. */
 public final class PlainText {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private PlainText() {}
 
-    /** Without what would steer the terminal. */
+    /** Replaces control and formatting characters with '?'. */
     public static String printable(final String text) {
         return UNPRINTABLE.matcher(text).replaceAll("?");
     }
 
-    /** With three digits at most, such as {@code 2.5 ms}. */
+    /** Formats a duration with at most three digits, such as {@code 2.5 ms}. */
     public static String duration(final long ns) {
         if (ns < 1e9) {
             return number(ns / 1e6) + " ms";
@@ -24,7 +24,7 @@ public final class PlainText {
         return ns < 7_200e9 ? number(ns / 60e9) + " min" : number(ns / 3_600e9) + " h";
     }
 
-    /** With fewer decimals the larger it is. */
+    /** Formats a number with two decimals below 10, one below 100, and none from 100. */
     public static String number(final double value) {
         final double scale = value < 10 ? 100 : value < 100 ? 10 : 1;
         return ReportText.of(Math.round(value * scale) / scale);

@@ -3,8 +3,8 @@ package io.berth.ops.output;
 import java.io.PrintStream;
 
 /**
- * Progress of long work: one line that is rewritten in place on a terminal, plain lines now and
- * then elsewhere. Safe from several threads.
+ * Shows progress: as one line rewritten in place on a terminal, otherwise as a new line every few
+ * seconds. Thread safe.
  */
 public final class ProgressLine {
     private static final String CLEAR_LINE = "\r\033[K";
@@ -18,16 +18,14 @@ public final class ProgressLine {
     private boolean open;
     private long lastNs;
 
-    /**
-     * @param inPlace whether {@code out} is a terminal on which a line can be rewritten.
-     */
+    /** Set {@code inPlace} if {@code out} is a terminal on which a line can be rewritten. */
     public ProgressLine(final PrintStream out, final boolean inPlace) {
         this.out = out;
         this.inPlace = inPlace;
         intervalNs = inPlace ? TERMINAL_INTERVAL_NS : PLAIN_INTERVAL_NS;
     }
 
-    /** Whether standard output is a terminal that takes control characters. */
+    /** Returns whether standard output is a terminal that supports control sequences. */
     public static boolean isTerminal() {
         final String term = System.getenv("TERM");
         return System.console() != null
@@ -36,7 +34,7 @@ public final class ProgressLine {
                 && isConsoleTerminal();
     }
 
-    /** From JDK 22 on there is a Console also where there is no terminal; it says so itself. */
+    /** Calls Console.isTerminal if it exists: from JDK 22, a Console may not be a terminal. */
     private static boolean isConsoleTerminal() {
         try {
             return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(System.console());
@@ -47,17 +45,16 @@ public final class ProgressLine {
         }
     }
 
-    /** Whether it is time for another line; ask first when making the text costs something. */
+    /** Returns whether an update would be shown now. Check it before building expensive text. */
     public synchronized boolean isDue(final long nowNs) {
         return !started || nowNs - lastNs >= intervalNs;
     }
 
-    /** Shows a line if it is time for one. */
+    /** Shows the text, unless the previous update was too recent. */
     public void update(final String text) {
         update(System.nanoTime(), text);
     }
 
-    /** The same at a given time. */
     public synchronized void update(final long nowNs, final String text) {
         if (isDue(nowNs)) {
             started = true;
@@ -72,14 +69,14 @@ public final class ProgressLine {
         }
     }
 
-    /** Shows a line that stays, above the line of progress. */
+    /** Prints a permanent line above the progress line. */
     public synchronized void event(final String text) {
         clear();
         out.println(text);
         out.flush();
     }
 
-    /** Removes the line of progress. */
+    /** Erases the progress line. */
     public synchronized void clear() {
         if (open) {
             out.print(CLEAR_LINE);

@@ -5,11 +5,10 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
 
-/** A report of single values for people: a line for each, numbers without an exponent. */
+/** Prints a flat report as text, with one line per key and numbers without exponents. */
 public final class ReportText {
     private ReportText() {}
 
-    /** Prints it. */
     public static void print(final Map<String, Object> report, final PrintStream out) {
         report.forEach(
                 (key, value) ->
@@ -19,7 +18,6 @@ public final class ReportText {
                                 value instanceof Map ? PlainText.printable(of(value)) : of(value)));
     }
 
-    /** One value. */
     public static String of(final Object value) {
         if (value instanceof Double number) {
             return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
@@ -27,12 +25,10 @@ public final class ReportText {
         return value == null ? "-" : value.toString();
     }
 
-    /** A number with so many decimals. */
     public static String decimal(final int places, final double value) {
         return String.format(Locale.ROOT, "%." + places + "f", value);
     }
 
-    /** A number with one decimal. */
     public static String tenths(final double value) {
         return decimal(1, value);
     }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Items as rows of text under headings, in columns as wide as they need; numbers to the right. */
+/** Formats items as a text table, with columns sized to fit and numbers right-aligned. */
 public final class TextTable<T> {
     private static final String GAP = "  ";
 
@@ -18,7 +18,7 @@ public final class TextTable<T> {
         this.items = items;
     }
 
-    /** A table with a row for each item, whose columns are told one by one. */
+    /** Creates a table with one row per item. Add its columns with {@link #column}. */
     public static <T> TextTable<T> of(final List<T> items) {
         return new TextTable<>(items);
     }
@@ -43,12 +43,10 @@ public final class TextTable<T> {
                 .toList();
     }
 
-    /** Prints headings and rows. */
     public void print(final PrintStream out) {
         lines().forEach(out::println);
     }
 
-    /** Headings and rows. */
     public List<String> lines() {
         return IntStream.rangeClosed(0, items.size())
                 .mapToObj(row -> columns.stream().map(column -> column.get(row)).toList())

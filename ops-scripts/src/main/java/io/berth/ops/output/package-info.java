@@ -1,2 +1,2 @@
-/** How results are shown: tables, progress, JSON, the machine. */
+/** Formats results as tables, progress lines and JSON. */
 package io.berth.ops.output;

@@ -14,13 +14,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** What happened between two overviews of one leader. */
+/** Computes rates and latencies from two overviews by the same leader. */
 final class Rates {
-    /**
-     * Of one function; counts are a second's.
-     *
-     * @param runNs the mean, -1: nothing ran.
-     */
+    /** One function's rates per second. {@code runNs} is the mean run time, or -1 if none ran. */
     record OfFunction(FunctionUse now, double runs, long runNs, double cold, double refused) {
         String name() {
             return now.tenant() + "/" + now.name();
@@ -43,7 +39,7 @@ final class Rates {
         return spanNs() <= 0 ? 0 : Math.max(0, growth) * 1e9 / spanNs();
     }
 
-    /** Of the counts that have grown. */
+    /** Returns the rate per second of each count that has grown. */
     Map<String, Double> of(final Function<CellOverview, Map<String, Long>> counts) {
         final Map<String, Double> rates = new TreeMap<>();
         counts.apply(now)
@@ -59,7 +55,7 @@ final class Rates {
         return rates;
     }
 
-    /** The bound of the bucket that has this share of the durations at or below it. */
+    /** Returns the bound of the histogram bucket that contains this quantile (0 to 1). */
     String percentile(final Function<CellOverview, Latency> latency, final double share) {
         final long[] counts = new long[Latency.BUCKETS];
         Arrays.setAll(
@@ -77,7 +73,7 @@ final class Rates {
         return ">" + PlainText.duration(Latency.boundNs(counts.length - 2));
     }
 
-    /** The busiest first. */
+    /** Returns each function's rates, the busiest first. */
     List<OfFunction> functions() {
         final Map<List<String>, FunctionUse> former = new HashMap<>();
         before.functions().forEach(one -> former.put(List.of(one.tenant(), one.name()), one));

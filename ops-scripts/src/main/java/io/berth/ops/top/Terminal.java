@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The whole terminal for a view, and as it was afterwards. Without {@code stty} it has 24 rows of
- * 80, and keys need Enter.
+ * Shows a full-screen view and restores the terminal on close. Without {@code stty}, it assumes 24
+ * rows of 80 columns, and key presses need Enter.
  */
 public final class Terminal implements AutoCloseable {
-    /** The other screen, without cursor and without wrapping. */
+    /** Switches to the alternate screen, hides the cursor and disables line wrapping. */
     private static final String ENTER = "\033[?1049h\033[?25l\033[?7l";
 
     private static final String LEAVE = "\033[?7h\033[?25h\033[?1049l";
@@ -34,7 +34,7 @@ public final class Terminal implements AutoCloseable {
 
     public Terminal(final PrintStream out) {
         this.out = out;
-        // A JVM can't give the screen back when it is suspended.
+        // Disable Ctrl-Z, because a suspended JVM cannot restore the screen.
         stty("-icanon", "-echo", "min", "1", "susp", "undef");
         out.print(ENTER);
         new BackgroundThread("berth-keys", 0, this::readKeys).start();
@@ -47,17 +47,17 @@ public final class Terminal implements AutoCloseable {
                 key = System.in.read();
             }
         } catch (final IOException ignored) {
-            // The terminal is gone.
+            // The terminal was closed, so quit.
         }
         isQuit = true;
     }
 
-    /** Whether q was typed. */
+    /** Returns whether the user pressed q or the input was closed. */
     public boolean isQuit() {
         return isQuit;
     }
 
-    /** Draws it in the size that the terminal has now. */
+    /** Draws the screen at the terminal's current size. */
     public synchronized void show(final TopScreen screen) {
         if (isClosed) {
             return;

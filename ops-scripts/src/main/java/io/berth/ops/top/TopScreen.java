@@ -23,21 +23,21 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the lines of the view from the last looks at a cell. */
+/** Renders the lines of {@code berth top} from recent samples of the cluster's status. */
 public final class TopScreen {
     static final String WRONG = "WARN      ";
 
-    /** Workers tell of booked runs once a second: a shorter time would make rates jump. */
+    /** The window for rates. It must be long, as workers report booked runs only once a second. */
     private static final Duration WINDOW = Duration.ofSeconds(10);
 
     private static final int MAX_PROBLEMS = 4;
 
-    /** Of the widest table without its names. */
+    /** The width of the widest table, without its name column. */
     private static final int NUMBERS_WIDTH = 56;
 
     private static final int SLOTS_WIDTH = 8;
 
-    /** What the table of workers needs beyond {@link #NUMBERS_WIDTH} while they report load. */
+    /** The width that the load columns of the worker table add to {@link #NUMBERS_WIDTH}. */
     private static final int LOAD_WIDTH = 12;
 
     private final Deque<CellLook> looks = new ArrayDeque<>();
@@ -47,7 +47,7 @@ public final class TopScreen {
         this.cellName = cellName;
     }
 
-    /** Each leader counts for itself, so rates begin anew with a term. */
+    /** Adds a sample. A new term discards older samples, because each leader counts separately. */
     public void add(final CellLook look) {
         looks.removeIf(
                 old ->
@@ -60,7 +60,7 @@ public final class TopScreen {
         }
     }
 
-    /** At most so many lines; long names are cut to leave the numbers in so many columns. */
+    /** Renders at most {@code rows} lines, and truncates names to fit {@code columns}. */
     public List<String> lines(final int rows, final int columns) {
         final CellLook look = looks.getLast();
         final CellOverview cell = look.cell();
@@ -199,7 +199,7 @@ public final class TopScreen {
         return median.equals("-") ? median : median + ", " + rates.percentile(which, 0.99);
     }
 
-    /** The sum, and its parts from the largest down. */
+    /** Formats the total, followed by its parts in descending order. */
     private static String parts(final Map<String, ? extends Number> values) {
         final String parts =
                 values.entrySet().stream()
@@ -329,7 +329,7 @@ public final class TopScreen {
                 : name.substring(0, name.offsetByCodePoints(0, width - 1)) + "~";
     }
 
-    /** The longest tables give up rows until all fit. */
+    /** Adds the tables, and truncates the longest until all fit. */
     private static void addTables(
             final List<List<String>> all, final int rows, final List<String> lines) {
         final List<List<String>> tables = all.stream().filter(table -> table.size() > 1).toList();
