@@ -1,18 +1,18 @@
-# The archive of classes that short commands need: mapped, they cost a third of the time that loading them takes.
+# Manages a class-data archive, which cuts a short command's class loading time to a third.
 # Sourced by bin/berth; defines functions, runs nothing.
 # shellcheck shell=bash
 
-# picocli is compiled for Java 5: an archive takes such a class only where none is in it that is newer and implements it.
+# picocli targets Java 5, and its classes can be archived only if no newer subclass is.
 readonly WITHOUT_HEIRS='/^@.*picocli/d; /^io\/berth\/ops\/.*(Converter|CommandFactory|[$]Version)( |$)/d'
 
-# Whether the archive $1 was made with the Java in $2 and the libraries in $3 as they are now.
+# Succeeds if the archive $1 is newer than the Java in $2 and the libraries in $3.
 is_archive_fresh() {
   [[ -e "$1" && -z "$(find "$2/release" "$3"/*.jar -cnewer "$1" 2>/dev/null)" ]]
 }
 
-# Prints the archive for the Java in $1 and the libraries in $2, and makes it where there is none: beside the libraries,
-# or in the user's cache where these are read-only. Prints nothing where neither can be. $3 is the class path; the rest
-# are options of the JVM.
+# Prints the archive's path for the Java in $1 and the libraries in $2, creating it if needed next
+# to the libraries or else in the user's cache. Prints nothing if neither is writable. $3 is the
+# class path; further arguments are JVM options.
 class_archive() {
   local java_home=$1 lib=$2 name dir archive
   shift 2
@@ -31,7 +31,7 @@ class_archive() {
   done
 }
 
-# An archive that could not be made stays behind empty: it is not tried again at each command.
+# A failure leaves an empty archive, so that later commands do not retry.
 make_class_archive() {
   local archive=$1 java_home=$2 class_path=$3 part
   shift 3

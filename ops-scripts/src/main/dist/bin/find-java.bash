@@ -3,7 +3,7 @@
 
 readonly BERTH_MINIMUM_JAVA=17
 
-# The major version of the Java home $1, or nothing when there is no java in it.
+# Prints the major version of the Java home $1, or nothing if it has no java.
 java_major() {
   local home=$1 version="" line
   [[ -x "$home/bin/java" ]] || return 0
@@ -18,7 +18,7 @@ java_major() {
   printf '%s' "$version"
 }
 
-# Every Java home worth a look, one a line: JAVA_HOME, the java of PATH, the usual places of a system.
+# Prints candidate Java homes: JAVA_HOME, the java on PATH and the usual system locations.
 java_candidates() {
   local java
   if [[ -n "${JAVA_HOME:-}" ]]; then
@@ -34,8 +34,8 @@ java_candidates() {
   return 0
 }
 
-# The newest Java home of at least BERTH_MINIMUM_JAVA; the first found wins among equals. $1 = "jdk": it must have a compiler.
-# Prints nothing and fails when there is none.
+# Prints the newest Java home of at least BERTH_MINIMUM_JAVA, or fails. The first found wins a tie.
+# If $1 is "jdk", the home must have a compiler.
 find_java_home() {
   local kind=${1:-jre} home major best="" best_major=0
   while IFS= read -r home; do
@@ -51,7 +51,7 @@ find_java_home() {
   printf '%s' "$best"
 }
 
-# The Java home to run with: BERTH_JAVA_HOME, or the newest one. Says why and fails with 2 when there is none.
+# Prints BERTH_JAVA_HOME or the newest Java home. If there is none, explains and fails with 2.
 runtime_home() {
   local java_home=${BERTH_JAVA_HOME:-}
   if [[ -z "$java_home" ]] && ! java_home=$(find_java_home jre); then
