@@ -252,14 +252,14 @@ class BerthCommandTest {
                 "x");
         assertLine("berth: the factor is below 1", "demo", "--factor", "0");
         assertLine(
-                "berth: the slice ends at minute 1450, the trace at minute 1440",
+                "berth: the slice ends at minute 1450, but the trace ends at minute 1440",
                 "demo",
                 "--from",
                 "1430");
         assertLine(
                 "berth: "
                         + directory
-                        + ": no file with invocations in the name and .csv or .csv.gz at the end, one wanted",
+                        + ": found no file with invocations in the name and the extension .csv or .csv.gz; expected exactly one",
                 "demo",
                 "--trace",
                 directory.toString());

@@ -25,7 +25,7 @@ class SoakTest {
     void shouldRampBurstDrawCarryRecordAndWatch() throws IOException {
         final String text = soak();
         assertTrue(text.contains("minute 1: "), text);
-        assertTrue(text.contains("too short a time to judge growth: "), text);
+        assertTrue(text.contains("run too short to assess resource growth: "), text);
         assertTrue(Files.readString(Path.of(file("soak.hlog"))).contains("Tag=placement"));
         assertTrue(Files.size(Path.of(file("soak.hgrm"))) > 0);
         assertTrue(Files.size(Path.of(file("soak.png"))) > 1_000);

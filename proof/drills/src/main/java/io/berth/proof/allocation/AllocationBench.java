@@ -96,7 +96,8 @@ public final class AllocationBench extends Harness {
                 counters.put(
                         process.name(),
                         CounterFile.read(process)
-                                .orElseThrow(() -> new CheckFailed(process.name() + " has ended")));
+                                .orElseThrow(
+                                        () -> new CheckFailed(process.name() + " has exited")));
             }
         }
         return new Moment(

@@ -66,7 +66,7 @@ final class Callers implements AutoCloseable {
 
     private void onEnded(final LoadCall call) {
         if (!call.isOk()) {
-            failure = "a call ended " + call.endText();
+            failure = "a call had the outcome " + call.endText();
         }
         listener.accept(call);
         ended++;

@@ -157,7 +157,7 @@ public final class SharingBench extends Harness {
 
     /** Measures the nodes' CPU time. A modest rate suffices: a booking's cost is fixed. */
     private Target timeOfNodes() {
-        step("sharing: processor time of the nodes");
+        step("sharing: CPU time of the nodes");
         final Duration time = TURN.multipliedBy(rounds);
         final double restingBefore = restingMs(time.dividedBy(2));
         first.keep(SINGLE, 1, SHORT_RUN);
@@ -188,7 +188,7 @@ public final class SharingBench extends Harness {
                                         .orElseThrow(
                                                 () ->
                                                         new CheckFailed(
-                                                                "no processor time of "
+                                                                "cannot read the CPU time of "
                                                                         + node.name())))
                 .mapToLong(Duration::toMillis)
                 .sum();

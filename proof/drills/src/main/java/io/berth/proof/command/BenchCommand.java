@@ -226,7 +226,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         for (final SubjectProvider provider : chosen) {
             provider.missing()
                     .ifPresentOrElse(
-                            why -> out.println(provider.name() + " is left out: " + why),
+                            why -> out.println(provider.name() + " is skipped: " + why),
                             () -> present.add(provider));
         }
         if (present.isEmpty()) {
@@ -242,7 +242,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         try {
             Files.createDirectories(path);
         } catch (final IOException ex) {
-            throw new UserError("cannot make " + path + ": " + Errors.reason(ex), ex);
+            throw new UserError("cannot create " + path + ": " + Errors.reason(ex), ex);
         }
     }
 
@@ -291,7 +291,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         try {
             return Files.createTempDirectory("berth-bench-");
         } catch (final IOException ex) {
-            throw new UserError("cannot make a temporary directory: " + Errors.reason(ex), ex);
+            throw new UserError("cannot create a temporary directory: " + Errors.reason(ex), ex);
         }
     }
 
@@ -301,7 +301,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
         out.println("machine: " + Machine.describe());
         out.println(
                 String.format(
-                        "rounds: %s, turns of %s after a run-in of %s",
+                        "rounds: %s, turns of %s, each after a warm-up of %s",
                         plan.rounds(),
                         DurationConverter.format(Duration.ofNanos(plan.sliceNs())),
                         DurationConverter.format(Duration.ofNanos(plan.runInNs()))));

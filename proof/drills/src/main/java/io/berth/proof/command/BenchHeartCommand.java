@@ -172,7 +172,7 @@ public final class BenchHeartCommand extends ReportingCommand {
                 .column("sandboxes", BenchResult::sandboxes)
                 .column("access", BenchResult::access)
                 .column("ns/op", result -> ReportText.tenths(result.nsPerOp()))
-                .column("least ns/op", result -> ReportText.tenths(result.leastNsPerOp()))
+                .column("min ns/op", result -> ReportText.tenths(result.leastNsPerOp()))
                 .column(
                         "cpu ns/op",
                         result ->
@@ -191,7 +191,7 @@ public final class BenchHeartCommand extends ReportingCommand {
                 .column("storm", StormResult::name)
                 .column("sandboxes", StormResult::sandboxes)
                 .column("entries", StormResult::entries)
-                .column("all ms", storm -> ReportText.tenths(storm.totalNs() / NS_PER_MS))
+                .column("total ms", storm -> ReportText.tenths(storm.totalNs() / NS_PER_MS))
                 .column("p50 us", storm -> ReportText.decimal(2, storm.p50Ns() / NS_PER_US))
                 .column("p99 us", storm -> ReportText.tenths(storm.p99Ns() / NS_PER_US))
                 .column("longest us", storm -> ReportText.tenths(storm.longestNs() / NS_PER_US))
@@ -205,7 +205,8 @@ public final class BenchHeartCommand extends ReportingCommand {
         out.println(
                 String.format(
                         Locale.ROOT,
-                        "state of %d sandboxes: %.1f MB; bytes a sandbox %.1f, a function %.1f, a histogram %.1f",
+                        "state of %d sandboxes: %.1f MB; bytes per sandbox %.1f, per"
+                                + " function %.1f, per histogram %.1f",
                         sizes.sandboxes(),
                         sizes.total() / 1e6,
                         sizes.perSandbox(),

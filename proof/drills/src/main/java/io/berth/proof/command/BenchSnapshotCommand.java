@@ -105,25 +105,27 @@ public final class BenchSnapshotCommand extends ReportingCommand {
                     result.completed()
                             + " of "
                             + result.invocations()
-                            + " invocations completed; elections as in the table");
+                            + " invocations completed; see the table for elections");
         }
     }
 
     private void print(final SnapshotResult result) {
         out.printf(
-                "%d sandboxes (filled in %d ms), profile %s, fail-over %s, %d invocations/s%n",
+                "%d sandboxes (created in %d ms), profile %s, failover profile %s,"
+                        + " %d invocations/s%n",
                 result.sandboxes(), result.fillMs(), profile, failoverProfile, ratePerSecond);
         final AtomicInteger number = new AtomicInteger();
         TextTable.of(result.pauses())
                 .column("snapshot", pause -> number.incrementAndGet())
-                .column("taken ms", pause -> ms(pause.tookNs()))
+                .column("duration ms", pause -> ms(pause.tookNs()))
                 .column("median ms before", pause -> ms(pause.medianBeforeNs()))
                 .column("longest ms before", pause -> ms(pause.longestBeforeNs()))
                 .column("longest ms", pause -> ms(pause.longestNs()))
                 .column("elections", SnapshotPause::elections)
                 .print(out);
         out.printf(
-                "longest in a state machine %d ms, in a node %d ms; %d of %d invocations completed%n",
+                "longest snapshot time: %d ms in the state machine, %d ms in a"
+                        + " whole node; %d of %d invocations completed%n",
                 result.serviceMs(), result.totalMs(), result.completed(), result.invocations());
     }
 

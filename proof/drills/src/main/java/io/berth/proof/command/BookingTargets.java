@@ -41,7 +41,7 @@ final class BookingTargets {
         try (Cleanup cleanup = new Cleanup("berth-end-failover", bench::close)) {
             final FailoverReport report = bench.run();
             if (!report.holds()) {
-                throw new CheckFailed("the fail-over failed: " + report.complaint());
+                throw new CheckFailed("the failover test failed: " + report.complaint());
             }
             return PairedRatio.of(report.rounds().stream().mapToDouble(FailoverRound::gapMs))
                     .atMost(50, "longest ms without a result while the leader is killed");

@@ -151,7 +151,7 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
             FailoverPlot.write(plot, report);
         }
         if (!report.holds()) {
-            throw new CheckFailed("the fail-over failed: " + report.complaint());
+            throw new CheckFailed("the failover test failed: " + report.complaint());
         }
     }
 

@@ -71,8 +71,9 @@ public final class HistoryCommand implements ProofCommand {
                 }
             }
             out.printf(
-                    "%d records of %d clients and %d workers; %d runs lost with their worker, %d open; %d"
-                            + " sandboxes started, %d stopped; the latest end was told %d ms %s its deadline%n",
+                    "%d records from %d clients and %d workers; %d runs lost with their"
+                            + " worker, %d unfinished; %d sandboxes started, %d stopped; worst"
+                            + " case: an outcome arrived %d ms %s its deadline%n",
                     report.records(),
                     report.clients(),
                     report.workers(),
@@ -85,7 +86,7 @@ public final class HistoryCommand implements ProofCommand {
             out.println(report.toText());
             writeJson(report.toMap());
             if (!report.holds()) {
-                throw new CheckFailed("the history breaks a promise: " + report.complaint());
+                throw new CheckFailed("the history violates a guarantee: " + report.complaint());
             }
         }
     }

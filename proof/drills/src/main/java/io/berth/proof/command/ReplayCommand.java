@@ -209,12 +209,12 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
     private ReplayPlan plan() {
         final Trace trace = AzureTraceReader.read(directory, day, MissingMemory.MEDIAN);
         if (trace.leftOut() > 0) {
-            out.println(trace.leftOut() + " functions without run times are left out");
+            out.println(trace.leftOut() + " functions without run times are skipped");
         }
         final int end = toMinute == null ? trace.minutes() : toMinute;
         Checks.check(
                 fromMinute >= 0 && fromMinute < end && end <= trace.minutes(),
-                "--from is below --to, and both are 0 to " + trace.minutes());
+                "--from must be less than --to, and both must be 0 to " + trace.minutes());
         final int minutes = end - fromMinute;
         final long count =
                 trace.functions().stream()
@@ -223,7 +223,8 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
         Checks.check(
                 count <= MAX_INVOCATIONS,
                 String.format(
-                        "the slice has %s invocations, at most %s are replayed at once: see --from and --to",
+                        "the selected minutes have %s invocations, but the limit is %s;"
+                                + " narrow --from and --to",
                         count, MAX_INVOCATIONS));
         return Checks.valid(
                 () ->

@@ -219,9 +219,9 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
         FailureFile.write(file, shortest);
         if (!isWhole) {
             progress.event(
-                    "its "
+                    "minimising its "
                             + shortest.size()
-                            + " acts are cut down, for two minutes at most; --no-shrink leaves that out");
+                            + " actions, for up to two minutes; --no-shrink skips this");
             shortest =
                     new HistoryShrinker(
                                     tampering,
@@ -233,17 +233,17 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
         }
         progress.event(
                 String.format(
-                        "history of %s acts and %s entries: %s",
+                        "history of %s actions and %s entries: %s",
                         shortest.size(), shortest.entries(), shortest.reason()));
-        progress.event("run it again: berth simulate-faults --replay " + file);
-        progress.event("or the whole seed: " + failure.settings().commandLine());
+        progress.event("to reproduce: berth simulate-faults --replay " + file);
+        progress.event("or rerun the whole seed: " + failure.settings().commandLine());
     }
 
     // ---- one history
 
     private void replay(final SimulationHistory read) {
         out.println("expected at entry " + read.entries() + ": " + read.reason());
-        out.println("acts: " + read.settings().acts());
+        out.println("actions: " + read.settings().acts());
         try {
             new Simulation(read.settings().withTraceLines(TRACE_LINES), tampering.get()).run();
         } catch (final SimulationFailure failure) {

@@ -126,7 +126,8 @@ final class SoakLoadOptions {
         Checks.range("--functions", functions, 1, MAX_FUNCTIONS);
         Checks.range("--tenants", tenants, 1, MAX_TENANTS);
         Checks.check(
-                zipf == null || zipf > 0 && zipf <= HIGHEST_EXPONENT, "--zipf is above 0, to 5");
+                zipf == null || zipf > 0 && zipf <= HIGHEST_EXPONENT,
+                "--zipf must be above 0 and at most 5");
         Checks.check(coldRatio >= 0 && coldRatio <= 0.5, "--cold-ratio is 0 to 0.5");
         Checks.check(
                 payloadBytes == Long.BYTES
@@ -144,9 +145,10 @@ final class SoakLoadOptions {
         final int cold = SoakTool.coldFunctions(shape.peakRate(), coldRatio);
         Checks.check(
                 functions + cold <= MAX_FUNCTIONS,
-                "--cold-ratio at this rate takes "
+                "--cold-ratio at this rate needs "
                         + cold
-                        + " functions beside --functions: more than 100000 in all");
+                        + " functions in addition to --functions, which exceeds the total"
+                        + " limit of 100000");
         final FunctionMix mix =
                 zipf == null
                         ? FunctionMix.inTurn(functions)
@@ -173,7 +175,8 @@ final class SoakLoadOptions {
         final String[] parts = parts("--bursts", bursts, 3, "FACTOR:LENGTH:PERIOD, as 3:10s:2m");
         final double factor = number("--bursts", parts[0]);
         Checks.check(
-                factor > 0 && factor <= HIGHEST_FACTOR, "--bursts: the factor is above 0, to 100");
+                factor > 0 && factor <= HIGHEST_FACTOR,
+                "--bursts: the factor must be above 0 and at most 100");
         return new RateShape.Bursts(
                 factor, duration("--bursts", parts[1]), duration("--bursts", parts[2]));
     }

@@ -110,8 +110,8 @@ public final class Demo extends Harness {
         awaitQuiet(SETTLE_LIMIT);
         final CellStatus status = operator().status();
         step(
-                "all invocations have finished; the state holds %d slots and %d waiting invocations,"
-                        + " after %d log entries",
+                "all invocations have finished; %d slots are still in use and %d"
+                        + " invocations are queued, after %d Raft log entries",
                 status.inFlight(), status.queued(), status.entries());
         return new DemoReport(
                 plan.size(),
@@ -156,16 +156,19 @@ public final class Demo extends Harness {
     private void describePlan(final int cores) {
         final int factor = plan.settings().factor();
         out.printf(
-                "replaying %d minutes of the Azure Functions trace of 2019 (from minute %d of the day), %d times faster:%n",
+                "replaying %d minutes of the 2019 Azure Functions trace (from"
+                        + " minute %d of the day) at %d times its speed:%n",
                 plan.settings().minutes(), plan.settings().fromMinute(), factor);
         out.printf(
-                "  %d invocations of %d functions in %d s; the factor divides arrivals, run times, limits, start-up and keep-alive%n",
+                "  %d invocations of %d functions in %d s; run times, timeouts,"
+                        + " start-up and keep-alive are shortened to match%n",
                 plan.size(),
                 plan.functions().size(),
                 TimeUnit.NANOSECONDS.toSeconds(plan.lengthNs()));
         out.printf(
-                "  arrivals within a minute follow a Poisson process with the trace's count;"
-                        + " run times are drawn from%n  the trace's percentiles; seed %d%n",
+                "  arrivals are random (Poisson) at the trace's rate for each"
+                        + " minute;%n  run times are sampled from the trace's percentiles;"
+                        + " seed %d%n",
                 plan.settings().seed());
         out.printf(
                 "  runs are capped at %d s of trace time (%d ms here), which shortened %d runs;"
@@ -176,7 +179,8 @@ public final class Demo extends Harness {
                 plan.settings().keepAliveMs() / 1_000,
                 plan.settings().startUpMs());
         out.printf(
-                "  the CPU is modelled: each worker declares %d cores, and a call declares a share that it does not use;%n  %s%n",
+                "  CPU load is simulated: each worker reports %d cores, and calls"
+                        + " report CPU use without consuming any;%n  %s%n",
                 cores, CpuMix.DESCRIPTION);
     }
 
@@ -188,14 +192,14 @@ public final class Demo extends Harness {
         final int next = awaitLeaderAfter(former.term());
         final long seenMs = msSince(killNs);
         step(
-                "node %d leads, term %d, seen %d ms after the kill",
+                "node %d is the new leader (term %d), detected %d ms after the kill",
                 next, cluster().view(next).term(), seenMs);
         final long againNs = System.nanoTime() + DOWN.toNanos();
         await("the node's planned downtime", () -> isPast(againNs));
         step("restarted node %d", former.node());
         final long catchUpMs = startAgain(former.node());
         step(
-                "node %d has caught up with the log after %d ms, as %s",
+                "node %d caught up with the Raft log in %d ms and is now a %s",
                 former.node(),
                 catchUpMs,
                 cluster().view(former.node()).role().toLowerCase(Locale.ROOT));

@@ -99,34 +99,34 @@ public record DemoReport(
         line(
                 out,
                 "lost",
-                "%d (%d unanswered, %d lost outcomes)",
+                "%d (%d without a response, %d with an unknown outcome)",
                 lost(),
                 unanswered(),
                 tally.lostEnds());
         line(out, "granted twice", "%d", soundness.doubleGranted());
         line(
                 out,
-                "warm",
+                "warm calls",
                 "%.1f %%, %d cold starts",
                 100 * tally.warmRate(),
                 tally.placed(PlacementKind.COLD));
         line(
                 out,
-                "placement",
-                "%s  (p50 / p99 / p99.9 / max, from the intended start)",
+                "time to place",
+                "%s  (p50 / p99 / p99.9 / max, from each call's scheduled start)",
                 tally.placement().toText());
-        line(out, "total", "%s  (run time included)", tally.total().toText());
-        line(out, "load", "%s", evenness.loadsText());
-        line(out, "uneven", "%s", evenness.unevenText());
+        line(out, "total latency", "%s  (run time included)", tally.total().toText());
+        line(out, "worker load", "%s", evenness.loadsText());
+        line(out, "imbalance", "%s", evenness.unevenText());
         line(
                 out,
                 "leader kills",
-                leaderKills == 0 ? "0" : "%d, %d ms without a placement",
+                leaderKills == 0 ? "0" : "%d; placements paused for %d ms",
                 leaderKills,
                 failoverGapMs);
         line(
                 out,
-                "digests",
+                "state digests",
                 soundness.digestsEqual()
                         ? "equal on all nodes"
                         : "not confirmed equal on all nodes");

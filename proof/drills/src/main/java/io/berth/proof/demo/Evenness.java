@@ -47,7 +47,7 @@ public final class Evenness {
                                                 + percent(load.getMax())
                                                 + " %")
                         .collect(Collectors.joining(", "))
-                + "  (mean / highest of each worker; the CPU is modelled)";
+                + "  (mean / peak simulated CPU load per worker)";
     }
 
     String unevenText() {

@@ -61,7 +61,7 @@ public final class CorruptionDrill {
                     try {
                         new CorruptionDrill(ctx).run(cases);
                     } catch (final IOException failure) {
-                        throw new CheckFailed("the drill cannot go on: " + failure, failure);
+                        throw new CheckFailed("the drill cannot continue: " + failure, failure);
                     }
                 });
     }
@@ -100,7 +100,7 @@ public final class CorruptionDrill {
                         && fault != FileFault.TRUNCATION;
         if (!keepsRunning) {
             ctx.strike(random.nextBoolean() ? Signal.KILL : Signal.TERM, process);
-            ctx.await(process.name() + " to end", () -> !process.isRunning());
+            ctx.await(process.name() + " to exit", () -> !process.isRunning());
         }
         final long at = Files.exists(file) ? fault.applyTo(file, random) : -1;
         ctx.step(
@@ -114,11 +114,11 @@ public final class CorruptionDrill {
         if (!keepsRunning) {
             cluster.start(process);
         }
-        ctx.await(process.name() + " to be whole", () -> isWhole(node));
+        ctx.await(process.name() + " to be repaired", () -> isWhole(node));
         ctx.awaitHealthy();
         ctx.check(
                 ctx.haveOneState(),
-                "all nodes have one state after case " + number,
+                "all nodes have the same state after case " + number,
                 cluster.views());
         leaders += isLeader ? 1 : 0;
         repairs += lastRepair(node) != lastRepair ? 1 : 0;
@@ -174,7 +174,7 @@ public final class CorruptionDrill {
         }
         cluster.startNodes();
         ctx.await(
-                "the damaged nodes to name the remedy",
+                "the damaged nodes to print recovery instructions",
                 () ->
                         damaged.stream()
                                 .allMatch(
@@ -183,7 +183,7 @@ public final class CorruptionDrill {
                                                         .contains("berth cluster restore")));
         ctx.check(
                 cluster.leader().isEmpty(),
-                "with a majority damaged no node leads",
+                "no leader is elected while a majority is damaged",
                 cluster.views());
         ctx.killNodes();
         followRemedy();
@@ -198,11 +198,11 @@ public final class CorruptionDrill {
         restore.raise(restore.replace(backup), Duration.ZERO);
         ctx.check(
                 ctx.newOperator().findFunction(Deployer.TENANT, WITH_CODE) != null,
-                "the remedy keeps the functions",
+                "the restore keeps all functions",
                 "one is missing");
         final DrillLoad load = ctx.steadyLoad(1);
         load.stop();
-        ctx.checkRan(load, load.sent(), "calls run after the remedy");
+        ctx.checkRan(load, load.sent(), "calls run after the restore");
     }
 
     private long lastRepair(final int node) {

@@ -126,7 +126,7 @@ public final class PowerLossDrill {
             victims.forEach(LocalProcess::keepDown);
             victims.forEach(victim -> victim.signal(Signal.KILL));
             ctx.await(
-                    "the processes to end",
+                    "the processes to exit",
                     () -> victims.stream().noneMatch(LocalProcess::isRunning));
             hasPower = false;
             for (final VolatileDisk disk : disks) {
@@ -199,19 +199,21 @@ public final class PowerLossDrill {
         final AdminSession operator = ctx.newOperator();
         final List<String> lost = new ArrayList<>(functions);
         operator.listFunctions().forEach(function -> lost.remove(function.settings().name()));
-        ctx.check(lost.isEmpty(), "every acknowledged function is there", lost + " are missing");
+        ctx.check(
+                lost.isEmpty(), "every acknowledged function still exists", lost + " are missing");
         final List<String> revived = new ArrayList<>(withdrawnKeys);
         operator.listKeys().list().grants().stream()
                 .filter(Grant::isWithdrawn)
                 .forEach(key -> revived.remove(key.name()));
-        ctx.check(revived.isEmpty(), "every withdrawn key stays withdrawn", revived + " are not");
+        ctx.check(
+                revived.isEmpty(), "every revoked key stays revoked", revived + " are valid again");
         ctx.await("a call to run", this::runsCall);
         ctx.await(
                 "every node to have all code",
                 () ->
                         cluster.nodes().stream()
                                 .allMatch(node -> node.counter("berth-missing-code") == 0));
-        ctx.check(ctx.haveOneState(), "all nodes have one state", cluster.views());
+        ctx.check(ctx.haveOneState(), "all nodes have the same state", cluster.views());
     }
 
     private boolean runsCall() {

@@ -82,7 +82,7 @@ public final class ClientDrills {
             strikeNs = ctx.strike(Signal.KILL, client.process());
         }
         final Set<Long> ids = open(ctx, state -> true);
-        ctx.step("SIGKILL to the client; %d invocations of it are open", ids.size());
+        ctx.step("SIGKILL to the client, which has %d open invocations", ids.size());
         final DrillLoad others = ctx.load(shape.withRate(5).withRunTime(Duration.ofMillis(100)));
         ctx.await(
                 "the queued calls to be dropped",
@@ -97,13 +97,13 @@ public final class ClientDrills {
         ctx.measured("slotsFreeMs", freeMs);
         ctx.check(
                 droppedMs >= grace.toMillis(),
-                "nothing is dropped within the grace",
-                "it was after " + droppedMs + " ms");
+                "no call is dropped during the grace period",
+                "calls were dropped after " + droppedMs + " ms");
         final long mostMs = sessionTimeout.plus(grace).plus(MARGIN).toMillis();
         ctx.checkTime(
                 freeMs <= mostMs,
-                "its slots are free after session time-out and grace",
-                "after %d ms, not within %d".formatted(freeMs, mostMs));
+                "the client's slots are freed after the session timeout and grace period",
+                "took %d ms, limit %d ms".formatted(freeMs, mostMs));
         ctx.checkNone(others.calls().where(call -> !call.isOk()), "other clients' calls run");
         ctx.measured(
                 "firstOfOthersMs",
@@ -181,7 +181,7 @@ public final class ClientDrills {
             final NodeView leader = ctx.leader();
             final long strikeNs = ctx.strike(Signal.KILL, cluster.node(leader.node()));
             ctx.step("SIGKILL to node %d with %d sessions", leader.node(), sessions);
-            ctx.step("node %d leads", ctx.awaitLeaderAfter(leader.term()));
+            ctx.step("node %d is the leader", ctx.awaitLeaderAfter(leader.term()));
             final long electedMs = Harness.msSince(strikeNs);
             final long followedMs = awaitServed(ctx, calls, leader.term(), strikeNs);
             ctx.startAgain(leader.node());
@@ -201,13 +201,13 @@ public final class ClientDrills {
             ctx.check(
                     ready == sessions,
                     "every session is ready before the kill",
-                    "%d of %d were".formatted(ready, sessions));
-            ctx.check(open == 0, "every call ends", open + " have not");
+                    "%d of %d were ready".formatted(ready, sessions));
+            ctx.check(open == 0, "every call finishes", open + " did not finish");
             ctx.checkNone(
                     calls.calls().stream().filter(call -> !call.isOk()).toList(),
                     "nothing is lost with " + sessions + " sessions");
             final long lost = calls.get(Counter.CLIENT_IDS_LOST);
-            ctx.check(lost == 0, "no client loses its id", lost + " did");
+            ctx.check(lost == 0, "no client loses its ID", lost + " lost their ID");
         }
     }
 
@@ -226,7 +226,8 @@ public final class ClientDrills {
         ctx.await(
                 Harness.LIMIT,
                 () ->
-                        "all sessions to serve again: %d of %d follow, %d served, %d ready; %d attempts failed"
+                        ("all sessions to recover: %d of %d follow the new leader, %d"
+                                        + " served, %d ready; %d attempts failed")
                                 .formatted(
                                         calls.get(Counter.FOLLOWING),
                                         sessions,

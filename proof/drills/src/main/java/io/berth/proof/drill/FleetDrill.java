@@ -78,7 +78,7 @@ public final class FleetDrill {
         callers.forEach(caller -> caller.longestNs.set(0));
         final long strikeNs = ctx.strike(Signal.KILL, cluster.node(leader.node()));
         ctx.step("SIGKILL to node %d, the leader", leader.node());
-        ctx.step("node %d leads", ctx.awaitLeaderAfter(leader.term()));
+        ctx.step("node %d is the leader", ctx.awaitLeaderAfter(leader.term()));
         ctx.measured("electionMs", Harness.msSince(strikeNs));
         awaitActive(ctx, fleet, workers);
         ctx.measured("workersBackMs", Harness.msSince(strikeNs));
@@ -105,10 +105,10 @@ public final class FleetDrill {
         }
         ctx.check(
                 awaitActive(ctx, fleet, workers).equals(before),
-                "every worker keeps its id",
-                "some have registered again under another");
+                "every worker keeps its ID",
+                "some workers registered again with a new ID");
         final long lost = ctx.operator().status().sandboxesLost();
-        ctx.check(lost == 0, "no sandbox is lost", lost + " were");
+        ctx.check(lost == 0, "no sandbox is lost", lost + " were lost");
     }
 
     /** Waits until all workers are active, and returns their ids. */
@@ -138,7 +138,7 @@ public final class FleetDrill {
     private static void awaitMoreCalls(final DrillContext ctx, final List<HttpLoad> callers) {
         for (final HttpLoad caller : callers) {
             final long wanted = caller.ended.get() + HTTP_CALLS;
-            ctx.await("calls over HTTP to end", () -> caller.ended.get() >= wanted);
+            ctx.await("calls over HTTP to finish", () -> caller.ended.get() >= wanted);
         }
     }
 

@@ -29,9 +29,9 @@ record FleetIds(Set<String> workers, long clientId) {
         final FleetIds now = of(ctx, load);
         ctx.check(
                 now.equals(this),
-                "clients and workers keep their ids",
+                "clients and workers keep their IDs",
                 "%s, not %s".formatted(now, this));
         final long lost = load.counters().clientIdsLost();
-        ctx.check(lost == 0, "no client loses its id", lost + " times");
+        ctx.check(lost == 0, "no client loses its ID", lost + " times");
     }
 }

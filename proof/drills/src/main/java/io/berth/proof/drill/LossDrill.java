@@ -108,7 +108,8 @@ public final class LossDrill {
                 ctx.settings().ratePerSecond() * (int) time.toSeconds(), time.plus(Harness.LIMIT));
         load.stop();
         booked.stop();
-        ctx.checkRan(booked, booked.sent(), phase.name() + ": every call that may book runs");
+        ctx.checkRan(
+                booked, booked.sent(), phase.name() + ": every call that may use a booking runs");
         booked.close();
         final LossyNetwork.Counts counts = network.counts().since(before);
         final long longestMs = Math.max(load.longestCallMs(), booked.longestCallMs());

@@ -92,7 +92,7 @@ public final class NodeDrills {
         final NodeView leader = ctx.leader();
         final long strikeNs = ctx.strike(signal, ctx.cluster().node(leader.node()));
         ctx.step("SIG%s to node %d, the leader of term %d", signal, leader.node(), leader.term());
-        ctx.step("node %d leads", ctx.awaitLeaderAfter(leader.term()));
+        ctx.step("node %d is the leader", ctx.awaitLeaderAfter(leader.term()));
         load.awaitMoreEnds(2 * rate);
         ctx.measured("catchUpMs", ctx.startAgain(leader.node()));
         load.awaitMoreEnds(rate);
@@ -182,7 +182,7 @@ public final class NodeDrills {
         ctx.step(
                 "SIGSTOP to node %d, the leader of term %d, with %d calls of a burst open",
                 leader.node(), leader.term(), burst.open());
-        ctx.step("node %d leads", ctx.awaitLeaderAfter(leader.term()));
+        ctx.step("node %d is the leader", ctx.awaitLeaderAfter(leader.term()));
         ctx.pass(stall.minusNanos(Math.min(stall.toNanos(), System.nanoTime() - strikeNs)));
         final long endNs = ctx.strike(Signal.CONT, node);
         ctx.step("SIGCONT to node %d", leader.node());
@@ -192,9 +192,12 @@ public final class NodeDrills {
         final int startedAgain = ctx.supervise().restarts(node) - restarts;
         ctx.step(
                 "node %d is a %s of term %d%s",
-                leader.node(), view.role(), view.term(), startedAgain > 0 ? ", started again" : "");
+                leader.node(),
+                view.role(),
+                view.term(),
+                startedAgain > 0 ? ", after a restart" : "");
         ctx.measured("startedAgain", startedAgain);
-        ctx.check(!view.isLeader(), "the stalled leader follows", view);
+        ctx.check(!view.isLeader(), "the paused leader becomes a follower", view);
         return load.longestGapMs(strikeNs, endNs);
     }
 
@@ -249,7 +252,7 @@ public final class NodeDrills {
                 (isStall
                                 ? "SIGSTOP of a follower for " + away.toSeconds() + " s"
                                 : "SIGKILL of a follower")
-                        + ": clients see nothing beyond noise, it catches up",
+                        + ": clients see only normal jitter, and the follower catches up",
                 ctx -> follower(ctx, signal, away, calm));
     }
 
@@ -285,9 +288,9 @@ public final class NodeDrills {
         ClientView.of(ctx, "back", load, backNs, caughtUpNs);
         ctx.checkTime(
                 meanwhile.isNoiseBeside(before),
-                "clients see nothing beyond noise (twice the longest gap of a calm window plus 50"
-                        + " ms, twice its p99 plus 10 ms)",
-                "%s beside %s".formatted(meanwhile, before));
+                "clients see only normal jitter (at most twice the baseline's"
+                        + " longest gap plus 50 ms, and twice its p99 plus 10 ms)",
+                "%s; baseline: %s".formatted(meanwhile, before));
         ctx.checkTime(
                 term == leader.term(),
                 "no election is held",
@@ -330,15 +333,15 @@ public final class NodeDrills {
         final List<Integer> victims =
                 leaderSurvives ? others : List.of(leader.node(), others.get(0));
         final long lostNs = ctx.strike(Signal.KILL, victims.stream().map(cluster::node).toList());
-        ctx.step("SIGKILL to nodes %s of three, node %d led", victims, leader.node());
+        ctx.step("SIGKILL to nodes %s of three; node %d was the leader", victims, leader.node());
         ctx.pass(outage);
         for (final NodeView view : cluster.views()) {
-            ctx.check(!view.isLeader(), "nobody leads without a majority", view);
+            ctx.check(!view.isLeader(), "there is no leader without a majority", view);
         }
         final long backNs = System.nanoTime();
         cluster.start(cluster.node(victims.get(0)));
-        ctx.step("started node %d again", victims.get(0));
-        ctx.step("node %d leads", ctx.awaitLeaderAfter(leader.term()));
+        ctx.step("restarted node %d", victims.get(0));
+        ctx.step("node %d is the leader", ctx.awaitLeaderAfter(leader.term()));
         ctx.measured("leaderAfterMs", Harness.msSince(backNs));
         ctx.newOperator();
         work.checkKnown();
@@ -375,7 +378,8 @@ public final class NodeDrills {
                                                 && call.placedNs() - toNs < 0)
                         .size();
         ctx.measured("placedMeanwhile", placed);
-        ctx.check(placed == 0, "nothing is placed without a majority", placed + " were");
+        ctx.check(
+                placed == 0, "nothing is placed without a majority", placed + " calls were placed");
         final LoadTally meanwhile = load.tally(fromNs, toNs - DEADLINE.toNanos());
         final int unavailable = meanwhile.rejectedByReason().getOrDefault("UNAVAILABLE", 0);
         ctx.measured("unavailable", unavailable);
@@ -384,7 +388,7 @@ public final class NodeDrills {
         ctx.check(
                 unavailable == meanwhile.ended(),
                 "calls during the outage get NOT_RUN(UNAVAILABLE)",
-                "%d of %d were; %s"
+                "%d of %d did; %s"
                         .formatted(unavailable, meanwhile.ended(), meanwhile.rejectedByReason()));
         // A call must not fail before its deadline, because a majority may return until then.
         ctx.checkNone(
@@ -400,12 +404,12 @@ public final class NodeDrills {
                                                                                         .DEADLINE
                                                                         ? REASON_AHEAD_NS
                                                                         : 0)),
-                "a call that does not run ends at its deadline, not before");
+                "a call that does not run fails at its deadline, not before");
         final long lateMs = Math.max(0, load.longestCallMs() - DEADLINE.toMillis());
         ctx.measured("latestEndMs", lateMs);
         ctx.checkTime(
                 lateMs <= LATE_LIMIT_MS,
-                "calls end at their deadline, at most " + LATE_LIMIT_MS + " ms after it",
+                "calls finish at their deadline, at most " + LATE_LIMIT_MS + " ms after it",
                 lateMs + " ms after it");
     }
 
@@ -443,8 +447,8 @@ public final class NodeDrills {
         final long strikeNs = ctx.killNodes();
         final long startNs = System.nanoTime();
         ctx.cluster().startNodes();
-        ctx.step("started all nodes again");
-        ctx.step("node %d leads", ctx.awaitLeaderAfter(term));
+        ctx.step("restarted all nodes");
+        ctx.step("node %d is the leader", ctx.awaitLeaderAfter(term));
         ctx.measured("leaderAfterMs", Harness.msSince(startNs));
         // Retry, because on a loaded machine the first leader may be deposed immediately.
         ctx.await("a response to a status query", () -> isAnswered(ctx));
@@ -478,7 +482,7 @@ public final class NodeDrills {
         ctx.check(
                 after.entries() >= before.entries()
                         && after.clusterTimeNs() >= before.clusterTimeNs(),
-                "no entry that was acknowledged is missing",
+                "no acknowledged log entry is missing",
                 "%s after %s".formatted(after, before));
         final FunctionInfo now = ctx.operator().describeFunction(DrillContext.TENANT, ctx.name());
         ctx.check(
@@ -528,20 +532,22 @@ public final class NodeDrills {
         ctx.check(
                 Collections.disjoint(before, identities(cluster)),
                 "every node has a new process",
-                "they were " + before);
+                "previous processes: " + before);
         final List<?> nodes = (List<?>) report.get("nodes");
         final Map<?, ?> last = (Map<?, ?>) nodes.get(nodes.size() - 1);
         ctx.measured("nodes", nodes.toString());
         ctx.checkTime(
                 last.get("node").equals(leader.node()),
                 "the leader restarts last",
-                "node %d led; %s".formatted(leader.node(), nodes));
+                "node %d was the leader; %s".formatted(leader.node(), nodes));
         ctx.check(
-                last.get("role").equals("LEADER"), "the last node leads until it restarts", nodes);
+                last.get("role").equals("LEADER"),
+                "the last node remains the leader until it restarts",
+                nodes);
         final long terms = ctx.leader().term() - leader.term();
         ctx.measured("newTerms", terms);
         checkGap(ctx, load.longestGapMs(startNs, endNs), TERM_GAP_MS);
-        ctx.checkTime(terms == 1, "leaders change once", terms + " new terms");
+        ctx.checkTime(terms == 1, "the leader changes only once", terms + " new terms");
         ctx.checkAllRan(booked);
         ctx.checkAllRan(load);
         ctx.checkNoneGone(sandboxes);

@@ -64,7 +64,7 @@ final class OpenWork {
         ctx.check(
                 inFlight >= RUNS - Math.max(ended, runs.ended()),
                 "the runs in flight are still known",
-                "%d of %d, %d have ended".formatted(inFlight, RUNS, runs.ended()));
+                "%d of %d are known, %d have finished".formatted(inFlight, RUNS, runs.ended()));
     }
 
     /** Checks, at the end of the drill, that every invocation ran. */

@@ -89,7 +89,7 @@ public final class RestoreDrill {
         final int epoch = restore.replace(backup);
         ctx.check(
                 epoch > atBackup.cellEpoch(),
-                "the epoch is above every one that was used",
+                "the new cluster epoch is higher than all earlier epochs",
                 "%d after %d".formatted(epoch, atBackup.cellEpoch()));
         restore.raise(epoch, null);
         awaitOtherWorkers(before);
@@ -119,7 +119,7 @@ public final class RestoreDrill {
                 "none of " + calls.size());
         final long twice =
                 calls.size() - calls.stream().mapToLong(LoadCall::token).distinct().count();
-        ctx.check(twice == 0, "no token is issued twice", twice + " were");
+        ctx.check(twice == 0, "no token is issued twice", twice + " were issued twice");
         ctx.check(
                 calls.stream()
                         .anyMatch(call -> call.isOk() && call.token() >>> EPOCH_SHIFT == epoch),

@@ -70,11 +70,11 @@ public final class SkipEntryDrill {
         ctx.measured("entry", failed.entry());
         leaveOutOnTwo(failed);
         final long leftOutNs = leaveOut(failed);
-        ctx.await("the end of the call", answer::isDone);
+        ctx.await("the call to finish", answer::isDone);
         final InvokeTool.Answer end = answer.join();
         ctx.check(
                 end.end() == ClientEnd.NOT_RUN && end.reason() == EndReason.INTERNAL,
-                "the request of the entry ends NOT_RUN(INTERNAL)",
+                "the skipped entry's call gets NOT_RUN(INTERNAL)",
                 end.message());
         load.awaitMoreEnds(calm);
         load.stop();
@@ -115,7 +115,7 @@ public final class SkipEntryDrill {
                     failed.isPresent()
                             && failed.get().position() == first.position()
                             && failed.get().digestBefore() == first.digestBefore(),
-                    "all nodes stop at one entry, in one state",
+                    "all nodes stop at the same entry, in the same state",
                     "%s and %s".formatted(failed, first));
         }
         return first;
@@ -143,7 +143,7 @@ public final class SkipEntryDrill {
             ctx.check(
                     cluster.node(leader) != last,
                     "a node without the skip setting stops and does not diverge",
-                    last.name() + " leads");
+                    last.name() + " is the leader");
             endNodes();
         }
     }

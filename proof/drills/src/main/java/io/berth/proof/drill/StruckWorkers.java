@@ -94,7 +94,8 @@ final class StruckWorkers {
         ctx.check(
                 lost > 0 && elsewhere < slots,
                 "slots of a lost worker stay counted while it could be running them",
-                "%d are, and %d of %d are held elsewhere".formatted(lost, elsewhere, slots));
+                "%d are counted, and %d of %d are held on other workers"
+                        .formatted(lost, elsewhere, slots));
     }
 
     /** Waits until all these workers are disconnected, and then until they are dead or removed. */
@@ -161,7 +162,10 @@ final class StruckWorkers {
         ctx.measured("lost", lost.size());
         // A leader change delays detection, because the election does not count toward timeouts.
         ctx.measured("newTerms", ctx.cluster().newestTerm() - termBefore);
-        ctx.check(!lost.isEmpty(), "runs are lost", "none was, so the drill proves nothing");
+        ctx.check(
+                !lost.isEmpty(),
+                "the fault causes lost runs",
+                "no run was lost, so the drill proves nothing");
         ctx.checkTime(
                 placedMs <= MAX_UNTIL_NOTHING_NEW_MS,
                 "placements on the workers stop within 3 s",
@@ -183,7 +187,7 @@ final class StruckWorkers {
             ctx.checkNone(
                     load.calls()
                             .where(call -> !call.isOk() && !(call.isLost() && wasPlacedHere(call))),
-                    "a call that may run once runs, or is lost with its worker");
+                    "an at-most-once call either runs or is lost with its worker");
         }
     }
 

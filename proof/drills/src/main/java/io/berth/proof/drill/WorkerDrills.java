@@ -157,7 +157,7 @@ public final class WorkerDrills {
         }
         final long restartNs = System.nanoTime();
         victims.forEach(ctx.cluster()::start);
-        ctx.step("started again");
+        ctx.step("restarted the workers");
         struck.awaitBack();
         ctx.measured("backMs", Harness.msSince(restartNs));
         if (isRestartedAtOnce) {
@@ -191,7 +191,7 @@ public final class WorkerDrills {
             final Duration timeout,
             final boolean isRestartedAtOnce) {
         ctx.measured("lostAtLimit", lost);
-        ctx.check(lost > 0, "the worker has busy slots when it is killed", "none was");
+        ctx.check(lost > 0, "the worker has busy slots when it is killed", "no slot was busy");
         if (isRestartedAtOnce) {
             ctx.checkTime(
                     heldMs < timeout.toMillis(),
@@ -200,8 +200,9 @@ public final class WorkerDrills {
         } else if (lost > 0) {
             ctx.check(
                     heldMs >= timeout.toMillis(),
-                    "slots are counted for as long as a run there may last",
-                    "they were for %d ms, not %d".formatted(heldMs, timeout.toMillis()));
+                    "slots stay counted for as long as their runs could last",
+                    "counted for %d ms, expected at least %d ms"
+                            .formatted(heldMs, timeout.toMillis()));
         }
     }
 
@@ -277,7 +278,10 @@ public final class WorkerDrills {
             struck.checkRanOrLost(List.of(once, held));
         } else {
             ctx.measured("refusedPastLease", victim.counter("berth-worker-lease-over"));
-            ctx.check(!struck.areBack(), "the worker keeps its incarnation", "it is a new one");
+            ctx.check(
+                    !struck.areBack(),
+                    "the worker keeps its incarnation",
+                    "it has a new incarnation");
             ctx.checkNoneGone(sandboxes);
             ctx.checkAllRan(once);
             ctx.checkAllRan(held);
@@ -302,7 +306,7 @@ public final class WorkerDrills {
     private static void awaitNewIncarnation(
             final DrillContext ctx, final LocalProcess victim, final StruckWorkers struck) {
         ctx.await(
-                victim.name() + " to be back or to end",
+                victim.name() + " to rejoin or exit",
                 () -> struck.areBack() || !victim.isRunning());
         ctx.measured("endedItself", victim.isRunning() ? 0 : 1);
         if (victim.isRunning()) {

@@ -142,7 +142,8 @@ public final class FailoverBench extends Harness {
                         nowNs,
                         String.format(
                                 Locale.ROOT,
-                                "calm %d of %d s  sent %d  in flight %d  elections %d  longest gap %d ms",
+                                "no faults: %d of %d s  sent %d  in flight %d  elections %d"
+                                        + "  longest gap %d ms",
                                 TimeUnit.NANOSECONDS.toSeconds(nowNs - startNs),
                                 settings.calm().toSeconds(),
                                 load.sent(),

@@ -31,9 +31,9 @@ public final class FailoverPlot {
                         report.title(),
                         String.format(
                                 Locale.ROOT,
-                                "intended start of the call, s (worst of each %.0f ms)",
+                                "scheduled start of the call, s (worst of each %.0f ms)",
                                 series.stepNs() / NS_PER_MS),
-                        "until placed, ms");
+                        "time to placement, ms");
         PlotFile.logarithmic(chart, LEAST_MS);
         PlotFile.legendBelow(chart);
         final long[] worstNs = series.worstNs();

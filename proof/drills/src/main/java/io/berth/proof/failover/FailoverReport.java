@@ -70,7 +70,7 @@ public record FailoverReport(
                                         (long) tally.rejected() + tally.functionErrors(),
                                         "invocations did not run or failed"))
                 .none(warmLost, "warm sandboxes were lost")
-                .none(settings.strikes() == 0 ? spuriousElections : 0, "elections without a cause");
+                .none(settings.strikes() == 0 ? spuriousElections : 0, "unexpected elections");
     }
 
     public Map<String, Object> toMap() {
@@ -105,7 +105,7 @@ public record FailoverReport(
         }
         if (!settings.calm().isZero()) {
             out.printf(
-                    "calm for %d s, profile %s, %d/s: longest gap %d ms%n",
+                    "no faults for %d s, profile %s, %d/s: longest gap %d ms%n",
                     settings.calm().toSeconds(),
                     settings.failoverProfile(),
                     settings.ratePerSecond(),
@@ -119,13 +119,14 @@ public record FailoverReport(
                 tally.functionErrors(),
                 lost());
         out.printf(
-                "granted twice %d, warm sandboxes lost %d, digests %s, elections without a cause %d%n",
+                "slots granted twice %d, warm sandboxes lost %d, state digests %s,"
+                        + " unexpected elections %d%n",
                 soundness.doubleGranted(),
                 warmLost,
-                soundness.digestsEqual() ? "equal" : "not shown equal",
+                soundness.digestsEqual() ? "equal" : "not confirmed equal",
                 spuriousElections);
         out.printf(
-                "placement %s (p50 / p99 / p99.9 / max, from the intended start)%n",
+                "placement %s (p50 / p99 / p99.9 / max, from each call's scheduled start)%n",
                 tally.placement().toText());
         if (soundness.history() != null) {
             out.println(soundness.history().toText());
@@ -147,7 +148,7 @@ public record FailoverReport(
                 .column("THEN PLACED", round -> ReportText.of(round.firstPlacementMs()))
                 .column("CATCH-UP ms", FailoverRound::catchUpMs)
                 .column("RESENT", FailoverRound::resent)
-                .column("DIGESTS", round -> round.digestsEqual() ? "equal" : "not shown equal")
+                .column("DIGESTS", round -> round.digestsEqual() ? "equal" : "not confirmed equal")
                 .print(out);
     }
 
@@ -161,7 +162,7 @@ public record FailoverReport(
         if (rounds.isEmpty()) {
             return String.format(
                     Locale.ROOT,
-                    "calm for %d s, profile %s, %d calls/s: longest gap %d ms",
+                    "no faults for %d s, profile %s, %d calls/s: longest gap %d ms",
                     settings.calm().toSeconds(),
                     settings.failoverProfile(),
                     settings.ratePerSecond(),

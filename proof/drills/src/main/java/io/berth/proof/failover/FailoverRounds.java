@@ -116,7 +116,7 @@ public final class FailoverRounds {
             harness.awaitCaughtUp(node);
             return Harness.msSince(backNs);
         }
-        harness.await(process.name() + " to end", () -> !process.isRunning());
+        harness.await(process.name() + " to exit", () -> !process.isRunning());
         load.awaitFlowing(CALM, Harness.LIMIT);
         return harness.startAgain(node);
     }

@@ -27,17 +27,17 @@ public final class FailureFile {
     public static SimulationHistory read(final Path file) {
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw new UserError(file + " is no history: it is too long");
+                throw new UserError(file + " is not a history: the file is too large");
             }
             final Object read = MAPPER.readValue(file.toFile(), Object.class);
             if (!(read instanceof Map<?, ?>)) {
-                throw new UserError(file + " is no history: it is not a JSON object");
+                throw new UserError(file + " is not a history: it is not a JSON object");
             }
             @SuppressWarnings("unchecked")
             final Map<String, ?> map = (Map<String, ?>) read;
             return SimulationHistory.ofMap(map);
         } catch (final JsonProcessingException e) {
-            throw new UserError(file + " is no history: " + e.getOriginalMessage(), e);
+            throw new UserError(file + " is not a history: " + e.getOriginalMessage(), e);
         } catch (final IOException e) {
             throw new UserError("cannot read " + file + ": " + Errors.reason(e), e);
         } catch (final IllegalArgumentException e) {

@@ -32,7 +32,7 @@ public final class FaultReport {
     /** Returns the progress line for a running sweep. */
     public static String progress(final SweepTotals totals, final long wallNs) {
         return text(
-                "%,d seeds, %,d entries checked (%,.0f a second), %,d seeds failed",
+                "%,d seeds, %,d entries checked (%,.0f per second), %,d seeds failed",
                 totals.seeds(),
                 totals.entries(),
                 totals.entries() * NS_PER_SECOND / Math.max(1, wallNs),
@@ -44,14 +44,14 @@ public final class FaultReport {
         line(
                 out,
                 "entries",
-                "%,d checked, %,.0f a second; %,.1f s",
+                "%,d checked, %,.0f per second; %,.1f s",
                 totals.entries(),
                 entriesPerSecond(),
                 wallNs / NS_PER_SECOND);
         line(
                 out,
                 "calls",
-                "%,d: %,d ran, %,d not run, %,d unknown; %,d functions begun",
+                "%,d: %,d ran, %,d not run, %,d unknown; %,d function runs started",
                 totals.calls(),
                 totals.ran(),
                 totals.notRun(),
@@ -60,7 +60,7 @@ public final class FaultReport {
         line(
                 out,
                 "bookings",
-                "%,d granted, %,d runs under them; %,d recalls, %,d withdrawn",
+                "%,d granted, %,d booked runs; %,d recalls, %,d withdrawn",
                 totals.bookings().granted(),
                 totals.bookings().runs(),
                 totals.bookings().recalls(),
@@ -73,8 +73,8 @@ public final class FaultReport {
                 totals.terms());
         line(
                 out,
-                "loads",
-                "%,d of a snapshot, %,d amid sweeps, %,d amid reports",
+                "snapshots",
+                "%,d loaded, of which %,d were taken during a sweep and %,d during a report",
                 totals.loads(),
                 totals.loadsAmidWork(),
                 totals.loadsAmidReports());
@@ -87,14 +87,16 @@ public final class FaultReport {
             final long count = totals.faults().getOrDefault(kind, 0L);
             out.println(text("  %,11d %s", count, kind.text()));
         }
-        out.println("commands of operators");
+        out.println("operator commands");
         totals.commands().forEach((name, count) -> out.println(text("  %,11d %s", count, name)));
         final List<String> never = never();
         line(
                 out,
-                "left out",
+                "never hit",
                 "%s",
-                never.isEmpty() ? "no fault, no command" : String.join(", ", never));
+                never.isEmpty()
+                        ? "none: every fault and command occurred"
+                        : String.join(", ", never));
     }
 
     /** Returns the faults and operator commands that occurred in no seed. */

@@ -52,8 +52,7 @@ final class ServerlessOffline implements AutoCloseable {
 
     void failIfEnded() {
         if (!process.isAlive()) {
-            throw new CheckFailed(
-                    "serverless-offline has ended with exit code " + process.exitValue());
+            throw new CheckFailed("serverless-offline exited with code " + process.exitValue());
         }
     }
 

@@ -66,16 +66,19 @@ public record DrillClientSettings(
                 new DrillClientSettings(
                         properties.requiredText(INGRESS, "the client endpoints of the nodes"),
                         properties.text(EGRESS_ADDRESS),
-                        Path.of(properties.requiredText(AERON_DIR, "for the media driver")),
-                        Path.of(properties.requiredText(STATUS_FILE, "what is written of it")),
+                        Path.of(properties.requiredText(AERON_DIR, "the media driver's directory")),
+                        Path.of(
+                                properties.requiredText(
+                                        STATUS_FILE,
+                                        "the file to which the client writes its status")),
                         history == null ? null : Path.of(history),
                         properties.text(NAME, "client"),
                         sessions,
                         Math.min(sessions, properties.number(THREADS, 1, 1, 16)),
                         properties.number(SLOTS, 256, 1, ClientSettings.MAX_SLOTS),
                         properties.number(RATE, 100, 1, 1_000_000),
-                        properties.requiredText(TENANT, "of the function"),
-                        properties.requiredText(FUNCTION, "that it calls"),
+                        properties.requiredText(TENANT, "the tenant of the function to call"),
+                        properties.requiredText(FUNCTION, "the function to call"),
                         properties.durationNs(RUN, MS, 0, HOUR),
                         properties.durationNs(DEADLINE, 10_000 * MS, MS, HOUR),
                         Boolean.parseBoolean(properties.text(BOOKINGS, "true")));

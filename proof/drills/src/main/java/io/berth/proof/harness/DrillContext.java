@@ -259,7 +259,7 @@ public final class DrillContext extends Harness {
     void checkSoundness() {
         for (final DrillLoad load : loads) {
             final int open = load.stop();
-            check(open == 0, "every call ends by its deadline", open + " have not ended");
+            check(open == 0, "every call finishes by its deadline", open + " did not finish");
         }
         if (!hasCluster()) {
             return;
@@ -290,7 +290,7 @@ public final class DrillContext extends Harness {
         step("  slots of " + function.name() + ": " + seen);
         check(
                 seen.holds(),
-                "in the end all slots of " + function.name() + " can be held at once",
+                "afterwards, all slots of " + function.name() + " can be used concurrently",
                 seen);
     }
 
@@ -303,8 +303,8 @@ public final class DrillContext extends Harness {
                             .orElse(OptionalLong.empty());
             check(
                     twice.isPresent() && twice.getAsLong() == 0,
-                    "all workers run at the end, and no slot of theirs was granted twice",
-                    "%s says %s".formatted(worker.name(), twice));
+                    "all workers are running at the end, and none had a slot granted twice",
+                    "double grants on %s: %s".formatted(worker.name(), twice));
         }
         check(haveOneState(), "all nodes have the same state", cluster().views());
         for (final NodeView view : cluster().views()) {

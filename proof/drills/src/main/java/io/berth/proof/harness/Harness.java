@@ -84,7 +84,7 @@ public class Harness implements AutoCloseable {
     /** Starts a cluster and waits until it is ready. Call only once; replaces a shared cluster. */
     public final LocalCluster start(final LocalClusterContext context) {
         if (hasStarted) {
-            throw new IllegalStateException("there is a cluster already");
+            throw new IllegalStateException("a cluster has already been started");
         }
         hasStarted = true;
         cluster = own(LocalCluster.create(context));
@@ -324,7 +324,7 @@ public class Harness implements AutoCloseable {
         final long strikeNs = strike(Signal.KILL, cluster.nodes());
         step("SIGKILL to all nodes");
         await(
-                "the nodes to be gone",
+                "the nodes to exit",
                 () -> cluster.nodes().stream().noneMatch(LocalProcess::isRunning));
         return strikeNs;
     }
@@ -332,7 +332,7 @@ public class Harness implements AutoCloseable {
     /** Restarts a node after it has exited, and returns the milliseconds it took to catch up. */
     public final long startAgain(final int node) {
         final LocalProcess process = cluster.node(node);
-        await(process.name() + " to end", () -> !process.isRunning());
+        await(process.name() + " to exit", () -> !process.isRunning());
         final long startedNs = System.nanoTime();
         cluster.start(process);
         awaitCaughtUp(node);

@@ -49,7 +49,9 @@ public final class SandboxCount {
         final CounterFile counters = CounterFile.read(worker).orElse(null);
         if (identity == null || counters == null || counters.labelled(GONE).isEmpty()) {
             throw new CheckFailed(
-                    worker.name() + " does not say how many sandboxes have gone: " + identity);
+                    worker.name()
+                            + " does not report how many sandboxes stopped or died: "
+                            + identity);
         }
         return new Worker(
                 identity, counters.labelled(GONE).getAsLong(), counters.labelled(LIVE).orElse(0));

@@ -114,7 +114,7 @@ abstract class BenchCluster implements Subject {
         settings.put("file sync level", Integer.toString(context.fileSyncLevel()));
         settings.put(
                 "time-outs",
-                PAUSE.toMinutes() + " min, as processes stand still between their turns");
+                PAUSE.toMinutes() + " min, because processes are paused between their turns");
         return settings;
     }
 
@@ -143,7 +143,7 @@ abstract class BenchCluster implements Subject {
             final CellStatus status = cell.status();
             if (status.rejected() != 0 || status.lost() != 0 || status.repairs() != 0) {
                 throw new IllegalStateException(
-                        "the cell counts %s rejections, %s losses, %s repairs"
+                        "the cluster reports %s rejections, %s losses, %s repairs"
                                 .formatted(status.rejected(), status.lost(), status.repairs()));
             }
         }

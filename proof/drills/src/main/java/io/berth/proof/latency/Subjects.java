@@ -17,11 +17,15 @@ public final class Subjects {
     private final Map<String, SubjectProvider> byName = new LinkedHashMap<>();
 
     public Subjects() {
-        add(new Own("udp", "Aeron UDP ping-pong beside three nodes: the floor", UdpSubject::new));
-        add(new Own("echo", "a bare Aeron Cluster that echoes: the floor", ClusterSubject::echo));
+        add(
+                new Own(
+                        "udp",
+                        "baseline: Aeron UDP ping-pong, with three nodes running",
+                        UdpSubject::new));
+        add(new Own("echo", "baseline: a bare Aeron Cluster that echoes", ClusterSubject::echo));
         add(new Own("decision", "Invoke until Placed, and Completed", ClusterSubject::decision));
         add(new Own("invoke", "the whole call, with an empty handler", InvokeSubject::invoke));
-        add(new Own("booked", "the same under bookings", InvokeSubject::booked));
+        add(new Own("booked", "the whole call, on a booked slot", InvokeSubject::booked));
         ServiceLoader.load(SubjectProvider.class).forEach(this::add);
     }
 
@@ -51,8 +55,8 @@ public final class Subjects {
         for (final String name : names) {
             if (!byName.containsKey(name)) {
                 throw new UserError(
-                        ("--only: there is no '%s' to measure, but %s (peers come with a build "
-                                        + "with -Pbenchmarks)")
+                        ("--only: cannot measure '%s'; choose from %s (build with"
+                                        + " -Pbenchmarks to add other systems)")
                                 .formatted(name, String.join(", ", byName.keySet())));
             }
         }

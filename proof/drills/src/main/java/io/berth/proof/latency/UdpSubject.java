@@ -72,7 +72,7 @@ final class UdpSubject implements Subject {
     @Override
     public void check() {
         if (!responder.isAlive()) {
-            throw new IllegalStateException("the responder has ended: " + responder.lastLine());
+            throw new IllegalStateException("the responder has exited: " + responder.lastLine());
         }
     }
 

@@ -21,7 +21,7 @@ public final class FunctionMix {
             final int coldFunctions,
             final long seed) {
         if (functions < 1) {
-            throw new IllegalArgumentException("there is at least one function");
+            throw new IllegalArgumentException("at least one function is required");
         }
         this.functions = functions;
         this.popularUpTo = popularUpTo;

@@ -28,7 +28,7 @@ public final class HistogramFile {
                 new PrintStream(Files.newOutputStream(file), false, StandardCharsets.UTF_8)) {
             latencies.writeTo(out);
             if (out.checkError()) {
-                throw new UserError("cannot write " + file + ": no room, or the disk failed");
+                throw new UserError("cannot write " + file + ": the disk is full or has failed");
             }
         } catch (final IOException ex) {
             throw new UserError("cannot write " + file + ": " + Errors.reason(ex), ex);

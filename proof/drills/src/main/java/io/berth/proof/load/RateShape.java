@@ -26,7 +26,9 @@ public final class RateShape {
     public record Ramp(int fromPerSecond, Duration length) {
         public Ramp {
             if (fromPerSecond < 1 || length.isNegative() || length.isZero()) {
-                throw new IllegalArgumentException("a ramp begins at 1 a second and has a length");
+                throw new IllegalArgumentException(
+                        "a ramp needs a starting rate of at least 1 per second and a"
+                                + " positive length");
             }
         }
     }
@@ -35,10 +37,10 @@ public final class RateShape {
     public record Bursts(double factor, Duration length, Duration period) {
         public Bursts {
             if (!(factor > 0) || length.isNegative() || length.isZero()) {
-                throw new IllegalArgumentException("bursts have a factor and a length above 0");
+                throw new IllegalArgumentException("a burst's factor and length must be positive");
             }
             if (length.compareTo(period) >= 0) {
-                throw new IllegalArgumentException("a burst is shorter than its period");
+                throw new IllegalArgumentException("a burst must be shorter than its period");
             }
         }
     }
@@ -57,7 +59,8 @@ public final class RateShape {
             final Ramp ramp,
             final Bursts bursts) {
         if (ratePerSecond < 1 || leadIn.isNegative() || length.isNegative() || length.isZero()) {
-            throw new IllegalArgumentException("a load has a rate of at least 1 and a length");
+            throw new IllegalArgumentException(
+                    "a load needs a rate of at least 1 and a positive length");
         }
         final double leadS = seconds(leadIn);
         endS = leadS + seconds(length);

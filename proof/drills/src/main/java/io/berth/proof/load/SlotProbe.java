@@ -49,7 +49,7 @@ public final class SlotProbe {
                             together,
                             calls,
                             completed,
-                            otherEnd.isEmpty() ? "" : ", one ended " + otherEnd);
+                            otherEnd.isEmpty() ? "" : ", one call had the outcome " + otherEnd);
         }
     }
 

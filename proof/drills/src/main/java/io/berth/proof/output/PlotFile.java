@@ -29,7 +29,7 @@ public final class PlotFile {
     /** Rejects a file name that ends in neither .png nor .svg. Accepts null. */
     public static void checkEnding(final Path file) {
         if (file != null && !isPng(file) && !isSvg(file)) {
-            throw new UserError("--plot " + file + " ends neither with .png nor with .svg");
+            throw new UserError("--plot " + file + " must end in .png or .svg");
         }
     }
 
@@ -57,7 +57,7 @@ public final class PlotFile {
             throw new UserError("cannot write " + file + ": " + Errors.reason(ex), ex);
         } catch (final InternalError | NoClassDefFoundError | UnsatisfiedLinkError ex) {
             // A Java runtime without fonts fails only when the first text is drawn.
-            throw new UserError("this Java cannot draw: " + Errors.reason(ex), ex);
+            throw new UserError("this JVM cannot draw plots: " + Errors.reason(ex), ex);
         }
     }
 
@@ -138,7 +138,7 @@ public final class PlotFile {
         paint(graphics, charts, columns);
         graphics.dispose();
         if (!ImageIO.write(image, "png", stream)) {
-            throw new IOException("this Java writes no PNG");
+            throw new IOException("this JVM cannot write PNG files");
         }
     }
 

@@ -20,7 +20,7 @@ final class BystanderCalls {
 
     /** The latency guarantee for the well-behaved calls, as the report states it. */
     static final String BOUND =
-            "the p99 of others is at most %s times what it was before plus %s ms"
+            "the p99 of other calls is at most %s times its baseline plus %s ms"
                     .formatted(FACTOR, ROOM_MS);
 
     /** The count and latencies of a window's calls. {@code wrong} counts the failed calls. */
@@ -99,7 +99,7 @@ final class BystanderCalls {
         final Seen during = during(which).measure(ctx, "during");
         ctx.check(
                 before.wrong() == 0 && during.wrong() == 0 && during.count() > 0,
-                "every call of others runs",
+                "all other calls run",
                 "before: %s; meanwhile: %s".formatted(before, during));
         ctx.checkTime(
                 during.isNormalBeside(before), BOUND, "%s; before: %s".formatted(during, before));
@@ -114,7 +114,7 @@ final class BystanderCalls {
         final Seen again =
                 between(normalNs, normalNs + calm.toNanos(), call -> true).measure(ctx, "after");
         ctx.measured("normalAfterMs", normalAfterMs(before, after.plus(calm)));
-        final String later = after.toSeconds() + " s after the end ";
+        final String later = after.toSeconds() + " s after the fault, ";
         ctx.check(again.wrong() == 0 && again.count() > 0, later + "every call runs", again);
         ctx.checkTime(
                 again.isNormalBeside(before),

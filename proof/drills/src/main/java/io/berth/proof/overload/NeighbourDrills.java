@@ -108,7 +108,7 @@ public final class NeighbourDrills {
         final QueueWatch watch = new QueueWatch(ctx);
         final int share = (int) (FLOOD_SLOTS * 1_000 / FLOOD_RUN.toMillis());
         ctx.step(
-                "%s calls %d times a second; its %d slots can run %d",
+                "%s makes %d calls per second; its %d slots can run %d",
                 FLOODER, TIMES * share, FLOOD_SLOTS, share);
         final DrillLoad flooding =
                 ctx.load(
@@ -134,11 +134,11 @@ public final class NeighbourDrills {
         ctx.measured("floodSent", flooding.sent());
         ctx.measured("floodRanPerS", perSecond);
         ctx.measured("floodRefused", refused);
-        ctx.check(refused > 0, "excess calls are rejected", "nothing was");
+        ctx.check(refused > 0, "excess calls are rejected", "no call was rejected");
         ctx.checkTime(
                 100 * perSecond >= LEAST_SHARE_PERCENT * share,
                 "the flooding tenant gets at least " + LEAST_SHARE_PERCENT + " % of its share",
-                "%d a second of %d".formatted(perSecond, share));
+                "got %d of %d calls per second".formatted(perSecond, share));
         others.check(call -> true);
         watch.check(FLOOD_QUEUED + others.before().count());
     }
@@ -168,7 +168,7 @@ public final class NeighbourDrills {
             client.introduce(tenant, ctx.name());
             final QueueWatch watch = new QueueWatch(ctx);
             ctx.step(
-                    "a client sends %d calls and %d resyncs a second, and reads nothing",
+                    "a client sends %d calls and %d resyncs per second, and reads nothing",
                     ASKS_PER_S, QUESTIONS_PER_S);
             final long heard = client.heard();
             beDeaf(client, watch, deaf);
@@ -178,7 +178,7 @@ public final class NeighbourDrills {
             ctx.check(
                     client.heard() == heard,
                     "the client reads nothing",
-                    "it heard " + client.heard());
+                    "it received " + client.heard());
             if (watch.wasElection()) {
                 ctx.step("  the leader changed unnoticed by the client: not checked");
             } else {
@@ -249,12 +249,12 @@ public final class NeighbourDrills {
         ctx.check(there.wrong() == 0, "every call on the slow worker runs", there);
         ctx.checkTime(
                 there.p99Us() <= mostMs * 1_000,
-                "calls there take at most " + mostMs + " ms",
+                "calls on the slow worker take at most " + mostMs + " ms",
                 there);
         ctx.check(
                 ctx.worker(victim).incarnation() == info.incarnation(),
                 "the worker is not declared dead",
-                "it is a new incarnation");
+                "it has a new incarnation");
         watch.check(Long.MAX_VALUE);
     }
 
@@ -268,8 +268,8 @@ public final class NeighbourDrills {
     public static Drill disturbed(final Duration calm, final Duration disturbed) {
         return new Drill(
                 "disturbed",
-                ("all nodes get a quarter of their processor time under load: no call is "
-                                + "lost, and all is normal again within %s s")
+                ("all nodes get a quarter of their CPU time under load: no call is"
+                                + " lost, and the cluster recovers within %s s")
                         .formatted(NORMAL_AFTER.toSeconds()),
                 ctx -> disturbed(ctx, calm, disturbed));
     }

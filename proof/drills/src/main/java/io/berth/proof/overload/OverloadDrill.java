@@ -63,8 +63,9 @@ public final class OverloadDrill {
     public static Drill ofBalancer(final Duration overload) {
         return new Drill(
                 "overload",
-                "3 times as many calls as the balancer sustains on this machine, then normal again:"
-                        + " refused in time with reasons, nothing lost, normal within 5 s",
+                "3 times the call rate that the balancer sustains on this machine:"
+                        + " excess calls are rejected in time with a reason, none is lost,"
+                        + " and the cluster recovers within 5 s",
                 ctx -> {
                     // If overload causes an election, a node may exit and need a restart.
                     ctx.supervise();
@@ -80,8 +81,9 @@ public final class OverloadDrill {
     public static Drill ofSlots(final Duration calm, final Duration overload) {
         return new Drill(
                 "overload-slots",
-                "3 times as many calls as the slots of a function can run, then normal again:"
-                        + " refused in time with reasons, nothing lost, normal within 5 s",
+                "3 times the call rate that a function's slots can run: excess"
+                        + " calls are rejected in time with a reason, none is lost, and the"
+                        + " cluster recovers within 5 s",
                 ctx -> {
                     ctx.supervise();
                     ctx.createFunction(ctx.name(), TIMEOUT, SLOTS);
@@ -115,13 +117,13 @@ public final class OverloadDrill {
         usual.awaitMoreEnds(2 * normal);
         final BystanderCalls others = new BystanderCalls(ctx, usual, calm);
         final QueueWatch watch = new QueueWatch(ctx);
-        ctx.step("%d calls a second for %d s", TIMES * sustainable, overload.toSeconds());
+        ctx.step("%d calls per second for %d s", TIMES * sustainable, overload.toSeconds());
         final DrillLoad extra = ctx.load(shape.withRate(TIMES * sustainable - normal));
         watch.watch(overload);
         others.over();
         extra.stop();
         extra.close();
-        ctx.step("over: %d calls a second again", normal);
+        ctx.step("overload ended: back to %d calls per second", normal);
         ctx.measured("extraSent", extra.sent());
         watch.watch(NORMAL_AFTER.plus(calm));
         usual.stop();
@@ -138,7 +140,7 @@ public final class OverloadDrill {
         ctx.checkTime(
                 100 * served >= (long) leastPercent * sustainable,
                 "under overload at least " + leastPercent + " % of the sustainable rate is served",
-                "%d a second of %d".formatted(served, sustainable));
+                "served %d of %d calls per second".formatted(served, sustainable));
         others.checkNormal(NORMAL_AFTER, calm);
         watch.check(maxQueued);
     }
@@ -171,7 +173,7 @@ public final class OverloadDrill {
         ctx.checkTime(
                 lateMs <= LATE.toMillis(),
                 "rejections arrive in time",
-                "a call ended " + lateMs + " ms after its deadline");
+                "a call finished " + lateMs + " ms after its deadline");
     }
 
     /** Returns whether a rejection reason is acceptable; UNAVAILABLE requires an election. */
@@ -229,7 +231,7 @@ public final class OverloadDrill {
                 tally.completed(),
                 due,
                 tally.total().toText(),
-                holds ? ", sustained" : ", too much");
+                holds ? ", sustained" : ", not sustained");
         return holds;
     }
 }

@@ -106,7 +106,7 @@ final class QueueWatch {
         ctx.check(
                 mostWaiting <= OUTBOX / 4,
                 "one session's outbox is bounded",
-                "%d messages, %d may".formatted(mostWaiting, OUTBOX / 4));
+                "%d messages, limit %d".formatted(mostWaiting, OUTBOX / 4));
     }
 
     /** Records the peaks and checks them. {@code maxQueued} is the limit on queued calls. */
@@ -130,11 +130,11 @@ final class QueueWatch {
         ctx.check(
                 mostGrowthKb <= MAX_GROWTH_KB,
                 "memory is bounded",
-                "a process grew by %d kB, not %d".formatted(mostGrowthKb, MAX_GROWTH_KB));
+                "a process grew by %d kB, limit %d kB".formatted(mostGrowthKb, MAX_GROWTH_KB));
         ctx.check(
                 statusMissed == 0,
                 "status queries get responses",
-                statusMissed + " queries did not");
+                statusMissed + " queries got no response");
         ctx.checkTime(
                 term == termBefore,
                 "no election is held",

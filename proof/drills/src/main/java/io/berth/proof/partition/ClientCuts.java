@@ -21,7 +21,7 @@ final class ClientCuts {
         return List.of(
                 new PartitionScenario(
                         "client-follower-only",
-                        "a client sees one follower of the nodes, and all workers",
+                        "a client reaches all workers, but only one node, a follower",
                         (fleet, random) -> {
                             final List<String> followers =
                                     fleet.nodesBut(fleet.ctx().leader().node());
@@ -33,7 +33,8 @@ final class ClientCuts {
                         }),
                 new PartitionScenario(
                         "client-old-leader",
-                        "a client sees the old leader only, which is cut from its followers",
+                        "a client reaches only the old leader, which is cut off from its"
+                                + " followers",
                         (fleet, random) -> {
                             final int old = fleet.ctx().leader().node();
                             fleet.cuts().cut(fleet.nodes().get(old), fleet.nodesBut(old));
@@ -42,21 +43,22 @@ final class ClientCuts {
                         }),
                 new PartitionScenario(
                         "client-deaf",
-                        "a client hears no node, the nodes hear it",
+                        "packets from the nodes to a client are dropped",
                         (fleet, random) -> {
                             fleet.nodes().forEach(node -> fleet.cuts().cutOneWay(node, CLIENT));
                             nothingPlaced(fleet, 4_000 + random.nextInt(4_000));
                         }),
                 new PartitionScenario(
                         "client-mute",
-                        "no node hears a client, it hears them",
+                        "packets from a client to the nodes are dropped",
                         (fleet, random) -> {
                             fleet.nodes().forEach(node -> fleet.cuts().cutOneWay(CLIENT, node));
                             nothingPlaced(fleet, 4_000 + random.nextInt(4_000));
                         }),
                 new PartitionScenario(
                         "client-cut",
-                        "a client is cut from every node and worker, past its grace",
+                        "a client is cut off from every node and worker for longer than its"
+                                + " grace period",
                         (fleet, random) -> {
                             fleet.cuts().cut(CLIENT, fleet.nodes());
                             fleet.cuts().cut(CLIENT, fleet.workers());
@@ -91,12 +93,12 @@ final class ClientCuts {
                                 .count();
         fleet.check(
                 late == 0,
-                "every call of a client that is cut off ends at its deadline",
+                "every call of a cut-off client finishes at its deadline",
                 late + " did not");
         final long ran = ended.stream().filter(call -> call.end() == ClientEnd.RAN).count();
         fleet.check(
                 ran == 0,
-                "nothing runs for a client that reaches no leader with a majority",
+                "no call runs for a client that cannot reach a leader with a majority",
                 ran + " ran");
     }
 }

@@ -41,7 +41,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
     /** Returns why this machine cannot create network namespaces, or empty if it can. */
     public static Optional<String> unavailable() {
         if (!isRoot()) {
-            return Optional.of("network namespaces need root, and this is another user");
+            return Optional.of("network namespaces require root");
         }
         if (SystemCommand.find("ip").isEmpty()) {
             return Optional.of("'ip' (Debian package iproute2) is not installed");
@@ -60,7 +60,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
                         .orElseThrow(
                                 () ->
                                         new CheckFailed(
-                                                "no private range of addresses is unused here"));
+                                                "no unused private address range is available"));
         final NetworkNamespaces network = new NetworkNamespaces(range, places);
         try {
             network.build();
@@ -178,8 +178,8 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
                             .output()
                             .contains("-P FORWARD DROP")) {
                 return Optional.of(
-                        "this host drops what is bridged (iptables policy of FORWARD is DROP and"
-                                + " net.bridge.bridge-nf-call-iptables is 1)");
+                        "this host drops bridged packets (iptables policy of FORWARD is"
+                                + " DROP and net.bridge.bridge-nf-call-iptables is 1)");
             }
         } catch (final IOException ignored) {
             // Without the setting, nothing bridged is filtered.

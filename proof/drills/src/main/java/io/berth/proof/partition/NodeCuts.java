@@ -47,42 +47,42 @@ final class NodeCuts {
         return List.of(
                 scenario(
                         "leader-minority",
-                        "the leader is cut from both followers",
+                        "the leader is cut off from both followers",
                         it -> {
                             it.cuts.cut(it.place, it.others);
                             it.deposed();
                         }),
                 scenario(
                         "leader-mute",
-                        "the leader hears its followers, they do not hear it",
+                        "packets from the leader to both followers are dropped",
                         it -> {
                             it.others.forEach(other -> it.cuts.cutOneWay(it.place, other));
                             it.deposed();
                         }),
                 scenario(
                         "leader-deaf",
-                        "the followers hear the leader, it does not hear them",
+                        "packets from both followers to the leader are dropped",
                         it -> {
                             it.others.forEach(other -> it.cuts.cutOneWay(other, it.place));
                             it.deposed();
                         }),
                 scenario(
                         "one-follower",
-                        "the leader is cut from one follower only",
+                        "the leader is cut off from one follower only",
                         it -> {
                             it.cuts.cut(it.place, it.follower());
                             it.undisturbed();
                         }),
                 scenario(
                         "one-follower-deaf",
-                        "one follower does not hear the leader, which hears it",
+                        "packets from the leader to one follower are dropped",
                         it -> {
                             it.cuts.cutOneWay(it.place, it.follower());
                             it.undisturbed();
                         }),
                 scenario(
                         "one-follower-mute",
-                        "the leader does not hear one follower, which hears it",
+                        "packets from one follower to the leader are dropped",
                         it -> {
                             it.cuts.cutOneWay(it.follower(), it.place);
                             it.undisturbed();
@@ -130,11 +130,11 @@ final class NodeCuts {
                 !now.isLeader()
                         && (now.commitPosition() == before.commitPosition()
                                 || now.term() > leader.term()),
-                "a leader without a majority decides nothing",
+                "a leader without a majority commits nothing",
                 "%s, then %s".formatted(before, now));
         fleet.check(
                 cluster.committed() > committedThen,
-                "the majority goes on without it",
+                "the majority keeps committing without the old leader",
                 cluster.views());
     }
 
@@ -149,7 +149,7 @@ final class NodeCuts {
                 cluster.views());
         fleet.check(
                 now.commitPosition() > committed,
-                "the leader with its majority goes on",
+                "a leader with a majority keeps committing",
                 "%d before, now %s".formatted(committed, now));
     }
 

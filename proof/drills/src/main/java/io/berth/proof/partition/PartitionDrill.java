@@ -56,7 +56,7 @@ public final class PartitionDrill {
                         List.of(
                                 new PartitionScenario(
                                         "any-links",
-                                        "one to eight links drawn at random are cut, one after another",
+                                        "one to eight random links are cut, one after another",
                                         PartitionDrill::anyLinks)))
                 .flatMap(List::stream)
                 .toList();
@@ -112,7 +112,7 @@ public final class PartitionDrill {
         load.stop();
         fleet.finish();
         final long open = client.stop();
-        ctx.check(open == 0, "every call of the client ends", open + " have not");
+        ctx.check(open == 0, "every call of the client finishes", open + " did not finish");
     }
 
     /** Returns the process names. Each process gets its own network namespace. */

@@ -189,7 +189,7 @@ final class PartitionedFleet {
                 });
         for (int i = 0; i < all.length; i++) {
             measured(all[i].key, ms[i]);
-            check(ms[i] >= 0, all[i].promise, "not at all; " + cluster.views());
+            check(ms[i] >= 0, all[i].promise, "never happened; " + cluster.views());
             checkTime(
                     ms[i] <= all[i].promised.toMillis(),
                     all[i].promise + " within " + all[i].promised.toMillis() + " ms",
@@ -202,7 +202,7 @@ final class PartitionedFleet {
     private void awaitRecovered() {
         final long healedNs = System.nanoTime();
         final boolean isBack =
-                isBack(healedNs, "nodesBackMs", "all nodes are one cluster", this::isOneCluster)
+                isBack(healedNs, "nodesBackMs", "all nodes form one cluster", this::isOneCluster)
                         && isBack(
                                 healedNs,
                                 "workersBackMs",
@@ -210,7 +210,7 @@ final class PartitionedFleet {
                                 () -> cluster.workers().stream().allMatch(this::isActive));
         clientGoesOn(healedNs);
         if (!isBack) {
-            throw new CheckFailed(scenario + ": the fleet does not come back; stopped here");
+            throw new CheckFailed(scenario + ": the cluster did not recover, so the drill stops");
         }
     }
 
@@ -224,7 +224,7 @@ final class PartitionedFleet {
         measured(key, ms);
         checkTime(
                 ms <= RECOVERY.toMillis(),
-                "after the heal " + what + " within " + RECOVERY.toSeconds() + " s",
+                "after the partition heals, " + what + " within " + RECOVERY.toSeconds() + " s",
                 "%d ms, %s".formatted(ms, cluster.views()));
         return isBack;
     }
@@ -237,7 +237,7 @@ final class PartitionedFleet {
                 new Expected(
                         RECOVERY,
                         "callsBackMs",
-                        "after the heal the calls of the client run",
+                        "the client's calls run after the partition heals",
                         () -> client.calls().get(Counter.COMPLETED) > before + 5));
     }
 

@@ -64,7 +64,7 @@ public record SystemCommand(int exit, String output) {
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(LIMIT_S, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new CheckFailed("'" + String.join(" ", command) + "' does not end");
+                throw new CheckFailed("'" + String.join(" ", command) + "' did not exit in time");
             }
             return new SystemCommand(process.exitValue(), output);
         } catch (final IOException ex) {

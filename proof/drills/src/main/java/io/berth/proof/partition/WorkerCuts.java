@@ -61,34 +61,36 @@ final class WorkerCuts {
         return List.of(
                 scenario(
                         "worker-minority",
-                        "a worker and the old leader are cut from the other nodes",
+                        "a worker and the old leader are cut off from the other nodes",
                         WorkerCuts::inTheMinority),
                 scenario(
                         "worker-within-grace",
-                        "a worker is cut from every node for 3 to 4 s",
+                        "a worker is cut off from every node for 3 to 4 s",
                         WorkerCuts::withinGrace),
                 scenario(
                         "worker-past-grace",
-                        "a worker is cut from everyone past its grace, with runs inside",
+                        "a busy worker is cut off from everything for longer than its grace"
+                                + " period",
                         WorkerCuts::pastGrace),
                 scenario(
                         "worker-no-balancer",
-                        "a worker is cut from every node past its grace, clients reach it",
+                        "a worker is cut off from every node for longer than its grace"
+                                + " period, but clients reach it",
                         it -> {
                             it.cuts.cut(it.worker.name(), it.fleet.nodes());
                             it.givenUp();
                         }),
                 scenario(
                         "worker-no-client",
-                        "no client reaches a worker, the nodes do",
+                        "the nodes reach a worker, but no client does",
                         WorkerCuts::nodesOnly),
                 scenario(
                         "worker-deaf",
-                        "a worker hears no node, the nodes hear it",
+                        "packets from the nodes to a worker are dropped",
                         WorkerCuts::deaf),
                 scenario(
                         "worker-mute",
-                        "no node hears a worker, it hears them",
+                        "packets from a worker to the nodes are dropped",
                         it -> {
                             it.fleet
                                     .nodes()
@@ -135,7 +137,8 @@ final class WorkerCuts {
         final WorkerInfo now = info();
         fleet.check(
                 now.incarnation() == before.incarnation(),
-                "a worker that is back within its grace keeps its incarnation and its sandboxes",
+                "a worker that returns within its grace period keeps its"
+                        + " incarnation and its sandboxes",
                 "%s, now %s".formatted(before, now));
     }
 
@@ -174,7 +177,7 @@ final class WorkerCuts {
         fleet.check(
                 counted > 0,
                 "slots of a lost worker stay counted while it may be running them",
-                "none is");
+                "no slot is counted");
         fleet.pause(500 + random.nextInt(1_000));
         comeBackAnew();
         ctx.await("lost slots to be free", () -> ctx.operator().status().sandboxesLost() == 0);
@@ -204,9 +207,9 @@ final class WorkerCuts {
             return false;
         }
         fleet.measured("deadMs", ms);
-        fleet.check(gone, "the worker is given up", before.name());
+        fleet.check(gone, "the worker is declared dead", before.name());
         fleet.checkTime(
-                ms <= LOST_TOLD.toMillis(), "the worker is given up within 6 s", ms + " ms");
+                ms <= LOST_TOLD.toMillis(), "the worker is declared dead within 6 s", ms + " ms");
         return gone;
     }
 
@@ -297,7 +300,7 @@ final class WorkerCuts {
                     fleet.measured("lastPlacedMs", lastMs);
                     fleet.checkTime(
                             lastMs <= promised.toMillis(),
-                            "nothing new is placed on a worker that is not heard, after "
+                            "placements on an unreachable worker stop within "
                                     + promised.toMillis()
                                     + " ms",
                             "the last one after " + lastMs + " ms");
@@ -335,11 +338,11 @@ final class WorkerCuts {
         fleet.measured("lostToldMs", latestMs);
         fleet.check(
                 !lost.isEmpty(),
-                "callers of what ran on the worker are told LOST",
+                "calls that were running on the worker get LOST",
                 CallLog.ends(runs.calls().all()));
         fleet.checkTime(
                 latestMs <= LOST_TOLD.toMillis(),
-                "callers of what ran on the worker are told LOST within 6 s",
-                "%d were, the last after %d ms".formatted(lost.size(), latestMs));
+                "calls that were running on the worker get LOST within 6 s",
+                "%d got it, the last after %d ms".formatted(lost.size(), latestMs));
     }
 }

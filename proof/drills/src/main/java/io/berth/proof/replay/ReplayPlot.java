@@ -29,17 +29,17 @@ final class ReplayPlot {
     }
 
     private List<XYChart> charts(final String title) {
-        final XYChart counts = chart(title, "invocations in the minute");
+        final XYChart counts = chart(title, "invocations per minute");
         add(counts, "sent", Minute::sent);
         add(counts, "completed", Minute::completed);
-        add(counts, "ended otherwise", Minute::rejected);
-        final XYChart cold = chart("cold starts", "placements in the minute");
+        add(counts, "not completed", Minute::rejected);
+        final XYChart cold = chart("cold starts", "placements per minute");
         add(cold, "cold", Minute::cold);
-        final XYChart placements = chart("intended start to placement", "ms");
+        final XYChart placements = chart("scheduled start to placement", "ms");
         PlotFile.logarithmic(placements, LEAST_MS);
         add(placements, "p50", minute -> ms(minute.placementP50Ns()));
         add(placements, "p99", minute -> ms(minute.placementP99Ns()));
-        final XYChart lateness = chart("the generator's own lateness", "ms, most in the minute");
+        final XYChart lateness = chart("load generator delay", "maximum per minute, ms");
         PlotFile.logarithmic(lateness, LEAST_MS);
         add(lateness, "late", minute -> ms(minute.mostLateNs()));
         return List.of(counts, cold, placements, lateness);

@@ -71,12 +71,12 @@ public record ReplayReport(
     public String complaint() {
         return String.format(
                 Locale.ROOT,
-                "%s%d unanswered, %d lost, %.2f %% completed (%.2f %% wanted), rejected %s",
+                "%s%d unanswered, %d lost, %.2f %% completed (%.2f %% required), rejected %s",
                 fellBehind()
                         ? String.format(
                                 Locale.ROOT,
-                                "the generator itself fell behind: one in a thousand was sent more"
-                                        + " than %.1f ms late (%d ms allowed); ",
+                                "the generator itself fell behind: 0.1 %% of the calls were sent"
+                                        + " more than %.1f ms late (limit %d ms); ",
                                 lateness.percentileUs(LATENESS_PERCENT) / 1e3,
                                 options.mostLate().toMillis())
                         : "",
@@ -120,7 +120,8 @@ public record ReplayReport(
     public static void describe(final ReplayPlan plan, final PrintStream out) {
         out.printf(
                 Locale.ROOT,
-                "minutes %d to %d of the trace, %d times as fast: %d invocations of %d functions of %d tenants in %.0f s, %.0f a second%n",
+                "trace minutes %d to %d at %d times the speed: %d invocations of %d"
+                        + " functions of %d tenants in %.0f s, %.0f per second%n",
                 plan.settings().fromMinute(),
                 plan.settings().fromMinute() + plan.settings().minutes(),
                 plan.settings().factor(),
@@ -130,19 +131,23 @@ public record ReplayReport(
                 plan.lengthNs() / NS_PER_S,
                 plan.size() * NS_PER_S / plan.lengthNs());
         out.printf(
-                "  the speed divides run times, start-up (%d ms of the trace) and keep-alive (%d s) as it does arrivals, so that as many%n"
-                        + "  runs are under way at once, and as many sandboxes are kept, as at the time of the trace%n",
+                "  run times, start-up (%d ms of trace time) and keep-alive (%d s)"
+                        + " are sped up like the arrivals,%n  so concurrency and the number"
+                        + " of sandboxes match the trace%n",
                 plan.settings().startUpMs(), plan.settings().keepAliveMs() / 1_000);
         out.printf(
-                "  arrivals within a minute are those of a Poisson process of the trace's count, run times are drawn from its%n"
-                        + "  percentiles, seed %d; runs longer than %d s of the trace are cut to that: %d%n",
+                "  arrivals are random (Poisson) at the trace's rate for each"
+                        + " minute; run times are sampled from the trace's%n  percentiles;"
+                        + " seed %d; runs are capped at %d s of trace time, which shortened"
+                        + " %d runs%n",
                 plan.settings().seed(), plan.settings().runCapMs() / 1_000, plan.cappedRuns());
     }
 
     public void print(final PrintStream out) {
         out.printf(
                 Locale.ROOT,
-                "%d invocations in %.1f s (planned %.1f s), %.0f a second, %d in the busiest second; %d elections%n",
+                "%d invocations in %.1f s (planned %.1f s), %.0f per second, %d in"
+                        + " the busiest second; %d elections%n",
                 plan.size(),
                 tookNs / NS_PER_S,
                 plan.lengthNs() / NS_PER_S,
@@ -159,19 +164,22 @@ public record ReplayReport(
                 ends().lostEnds(),
                 ends().warmRate());
         ends().printLatencies(out, 0);
-        out.println("without the run time itself: " + tally.overhead().toText());
+        out.println("latency excluding run time: " + tally.overhead().toText());
         out.println(
-                "sent after the intended time:  "
+                "load generator delay:       "
                         + lateness.toText()
                         + (fellBehind() ? ": THE GENERATOR FELL BEHIND" : ""));
         if (!fellBehind() && lateness.maxUs() * 1_000 > options.mostLate().toNanos()) {
             out.printf(
                     Locale.ROOT,
-                    "warning: some were sent up to %.1f ms late, fewer than one in a thousand above %d ms; latencies count from the intended start%n",
+                    "warning: some calls were sent up to %.1f ms late, but fewer than"
+                            + " 0.1 %% were over %d ms late; latencies include this delay%n",
                     lateness.maxUs() / 1e3,
                     options.mostLate().toMillis());
         }
-        out.println("p50 / p99 / p99.9 / max from the intended start; " + Machine.describe());
+        out.println(
+                "latencies are p50 / p99 / p99.9 / max from each call's scheduled start; "
+                        + Machine.describe());
     }
 
     /** Draws what happened minute by minute. */

@@ -63,7 +63,7 @@ public final class TraceReplay implements AutoCloseable {
             cell.createFunction(function);
             made.add(function);
         }
-        progress.event("made " + made.size() + " functions of " + tenants.size() + " tenants");
+        progress.event("created " + made.size() + " functions of " + tenants.size() + " tenants");
     }
 
     private ReplayReport send(final ClusterHandle cluster, final Duration connectTimeout) {
@@ -136,8 +136,8 @@ public final class TraceReplay implements AutoCloseable {
                     nowNs,
                     String.format(
                             Locale.ROOT,
-                            "%d s, minute %d of the trace  sent %d of %d  open %d  not run %d"
-                                    + "  placed p99 %.1f ms  late p99.9 %.1f ms",
+                            "%d s, trace minute %d  sent %d of %d  in flight %d  not run %d"
+                                    + "  placement p99 %.1f ms  send delay p99.9 %.1f ms",
                             TimeUnit.NANOSECONDS.toSeconds(sinceStartNs),
                             plan.settings().fromMinute()
                                     + sinceStartNs

@@ -37,19 +37,21 @@ public final class DayReport {
             out.println("  " + HotFunctions.DESCRIPTION);
         }
         out.printf(
-                "  arrivals within a minute are those of a Poisson process of the trace's count, run times are drawn from%n"
-                        + "  the trace's percentiles with straight lines between them; seed %d%n",
+                "  arrivals are random (Poisson) at the trace's rate for each"
+                        + " minute;%n  run times are sampled from the trace's percentiles,"
+                        + " with linear interpolation; seed %d%n",
                 settings.seed());
         out.println(
                 "  a sandbox takes the average memory of its application; "
                         + trace.guessed()
-                        + " functions without get the applications' median");
+                        + " functions without memory data use the median of all applications");
         if (trace.leftOut() > 0) {
-            out.println("  " + trace.leftOut() + " functions without run times are left out");
+            out.println("  " + trace.leftOut() + " functions without run times are skipped");
         }
         out.printf(
                 Locale.ROOT,
-                "  %d workers of %d MB in %d zones (%.0f GB); a sandbox starts in %.3f s, stops at once%n",
+                "  %d workers of %d MB in %d zones (%.0f GB); a sandbox starts in"
+                        + " %.3f s and stops immediately%n",
                 settings.workers(),
                 settings.memoryMb(),
                 settings.zones(),
@@ -57,8 +59,9 @@ public final class DayReport {
                 settings.startUpNs() / NS_PER_S);
         out.printf(
                 Locale.ROOT,
-                "  fixed keep-alive %.1f min; greedy-dual and lru keep until memory is short; an invocation waits at"
-                        + " most %.1f s,%n  %d of a function at a time; no limits of tenants or functions%n",
+                "  fixed keep-alive is %.1f min; greedy-dual and lru keep sandboxes"
+                        + " until memory runs low%n  an invocation waits at most %.1f s, in a"
+                        + " queue of up to %d per function; no concurrency limits apply%n",
                 settings.keepAliveNs() / NS_PER_MIN,
                 settings.deadlineNs() / NS_PER_S,
                 settings.maxQueued());
@@ -69,10 +72,11 @@ public final class DayReport {
     private static void printCpus(
             final PrintStream out, final Trace trace, final DaySettings settings) {
         final CpuSettings cpus = settings.cpus();
-        out.println("  CPU shares are drawn: " + CpuMix.DESCRIPTION);
+        out.println("  CPU use is assigned at random: " + CpuMix.DESCRIPTION);
         out.printf(
                 Locale.ROOT,
-                "  a worker has %s cores, shared equally; a start computes for %.3f s; the trace needs %.0f %% of the CPUs%n",
+                "  a worker has %s cores, shared equally; a cold start uses %.3f s"
+                        + " of CPU; the trace needs %.0f %% of the CPUs%n",
                 cpus.cores().stream().map(String::valueOf).collect(Collectors.joining(" or ")),
                 settings.startCpuNs() / NS_PER_S,
                 HUNDRED * settings.cpuUseOf(trace));
@@ -105,7 +109,8 @@ public final class DayReport {
         }
         if (callers.callers() > 0) {
             out.printf(
-                    "  %d callers each call again after a response; the trace only divides them among its functions%n",
+                    "  closed loop: %d callers each call again after a response; the"
+                            + " trace only sets the mix of functions%n",
                     callers.callers());
         }
         if (!callers.mayWait()) {
@@ -134,8 +139,8 @@ public final class DayReport {
         for (final DayResult result : results) {
             out.printf(
                     Locale.ROOT,
-                    "%s: %d invocations, %d completed, %d placed after waiting for a used sandbox, %d sandboxes"
-                            + " started, at most %.1f GB held%n",
+                    "%s: %d invocations, %d completed, %d queued for a busy sandbox, %d"
+                            + " sandboxes started, peak memory %.1f GB%n",
                     result.policies().label(),
                     result.invocations(),
                     result.completed(),

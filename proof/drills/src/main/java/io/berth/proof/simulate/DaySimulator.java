@@ -78,7 +78,8 @@ public final class DaySimulator {
                 meter.beginNs + minute * MINUTE_NS,
                 () -> {
                     if (time.nowNs() > meter.endNs + MAX_AFTERWARDS_NS) {
-                        throw new IllegalStateException(meter.open() + " invocations never end");
+                        throw new IllegalStateException(
+                                meter.open() + " invocations never finished");
                     }
                     everyMinute.accept(minute);
                     awaitMinute(minute + 1);

@@ -89,7 +89,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
     long command(final IngressMessage request) {
         final AdminResult result = (AdminResult) ask(request);
         if (result.reason != RejectReason.NONE) {
-            throw new IllegalStateException("the balancer refuses a setting: " + result.reason);
+            throw new IllegalStateException("the balancer rejected a setting: " + result.reason);
         }
         return result.id;
     }
@@ -113,7 +113,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
 
     @Override
     public void closeSession(final long sessionId) {
-        throw new IllegalStateException("the balancer closes session " + sessionId);
+        throw new IllegalStateException("the balancer closed session " + sessionId);
     }
 
     @Override
@@ -149,7 +149,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
 
     @Override
     public void onOversizedEgress(final int length) {
-        throw new IllegalStateException("the balancer sends a message of " + length + " bytes");
+        throw new IllegalStateException("the balancer sent a message of " + length + " bytes");
     }
 
     @Override

@@ -145,7 +145,7 @@ final class SimulatedClient implements ClientOutput {
         } else if (outcome.end() == ClientEnd.NOT_RUN) {
             meter.rejected(outcome.reason());
         } else {
-            throw new IllegalStateException("the end of a call is unknown: " + outcome.reason());
+            throw new IllegalStateException("a call's outcome is unknown: " + outcome.reason());
         }
         time.next(call.onEnd());
     }

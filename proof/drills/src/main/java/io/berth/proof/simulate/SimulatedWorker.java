@@ -159,7 +159,7 @@ final class SimulatedWorker implements WorkerOutput {
 
     @Override
     public void reconnect() {
-        throw new IllegalStateException("the balancer does not answer worker " + endpoint);
+        throw new IllegalStateException("the balancer did not respond to worker " + endpoint);
     }
 
     @Override

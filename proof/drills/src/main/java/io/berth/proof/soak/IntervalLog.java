@@ -26,7 +26,7 @@ final class IntervalLog implements AutoCloseable {
             throw new UserError("cannot write " + file + ": " + Errors.reason(ex), ex);
         }
         writer.outputComment("[" + about + "]");
-        writer.outputComment("[latencies in nanoseconds from the intended start]");
+        writer.outputComment("[latencies in nanoseconds from the scheduled start]");
         writer.outputLogFormatVersion();
         writer.outputStartTime(startMs);
         writer.setBaseTime(startMs);

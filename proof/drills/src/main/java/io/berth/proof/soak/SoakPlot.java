@@ -28,12 +28,10 @@ public final class SoakPlot {
         return List.of(
                 latency(result),
                 rate(result.intervals()),
-                held("Memory of the processes, MB", result.watch().memoryMb()),
-                held("Log on disk, MB", result.watch().held(WatchedResource.LOG)),
+                held("Process memory, MB", result.watch().memoryMb()),
+                held("Raft log on disk, MB", result.watch().held(WatchedResource.LOG)),
                 held("File handles", result.watch().held(WatchedResource.FILE_HANDLES)),
-                held(
-                        "Memory outside of the heap, MB",
-                        result.watch().held(WatchedResource.OFF_HEAP)));
+                held("Off-heap memory, MB", result.watch().held(WatchedResource.OFF_HEAP)));
     }
 
     private static XYChart latency(final SoakResult result) {
@@ -41,7 +39,7 @@ public final class SoakPlot {
                 chart(
                         String.format(
                                 Locale.ROOT,
-                                "From the intended start to the result, %d calls/s for %d s",
+                                "Latency from scheduled start to result, %d calls/s for %d s",
                                 result.settings().ratePerSecond(),
                                 result.settings().length().toSeconds()),
                         "ms");
@@ -65,7 +63,7 @@ public final class SoakPlot {
     }
 
     private static XYChart rate(final List<LoadInterval> intervals) {
-        final XYChart chart = chart("Calls a second", "calls/s");
+        final XYChart chart = chart("Calls per second", "calls/s");
         add(chart, "made", intervals, LoadInterval::sentPerS);
         add(chart, "completed", intervals, LoadInterval::completedPerS);
         add(

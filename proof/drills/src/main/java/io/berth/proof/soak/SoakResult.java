@@ -78,7 +78,7 @@ public record SoakResult(
                                         && tally.lostEnds() == 0
                                         && completedPercent() >= minCompletedPercent,
                                 callsText(minCompletedPercent))
-                        .none(damagedResults, "results were not their payloads");
+                        .none(damagedResults, "results differed from their payloads");
         end.soundness()
                 .addTo(failedChecks)
                 .none(
@@ -86,7 +86,7 @@ public record SoakResult(
                         "garbage collections in nodes")
                 .unless(
                         !judgesCollections || watch.knowsCollections(NODES),
-                        "the garbage collections of nodes are not known");
+                        "the nodes' garbage collections could not be counted");
         watch.growing().forEach(growth -> failedChecks.unless(false, growth.toString()));
         watch.faults().forEach(fault -> failedChecks.unless(false, fault));
         return failedChecks;
@@ -95,7 +95,7 @@ public record SoakResult(
     private String callsText(final double minCompletedPercent) {
         return String.format(
                 Locale.ROOT,
-                "%d unanswered, %d lost, %.2f %% completed (%.2f %% wanted), rejected %s",
+                "%d unanswered, %d lost, %.2f %% completed (%.2f %% required), rejected %s",
                 unanswered(),
                 tally.lostEnds(),
                 completedPercent(),
@@ -158,13 +158,17 @@ public record SoakResult(
         if (end.soundness().history() != null) {
             out.println(end.soundness().history().toText());
         }
-        out.println("from the intended start; total with the run time; " + Machine.describe());
+        out.println(
+                "latencies count from each call's scheduled start; TOTAL includes"
+                        + " the run time; "
+                        + Machine.describe());
     }
 
     private void printRest(final PrintStream out) {
         out.printf(
                 Locale.ROOT,
-                "cold %.2f %% of the placed calls (%.2f %% wanted at the least); seed %d%n",
+                "cold starts: %.2f %% of the placed calls (target: at least %.2f"
+                        + " %%); seed %d%n",
                 coldPercent(),
                 HUNDRED * settings.schedule().mix().coldRatio(),
                 settings.seed());
@@ -173,11 +177,12 @@ public record SoakResult(
         }
         if (end.elections() >= 0) {
             out.printf(
-                    "granted twice %d, digests %s, elections without a cause %d, snapshots %d, segments purged %d%n",
+                    "slots granted twice %d, state digests %s, unexpected elections %d,"
+                            + " snapshots %d, log segments purged %d%n",
                     end.soundness().doubleGranted(),
                     end.soundness().digestsEqual() == null
                             ? "not compared (a node is down)"
-                            : end.soundness().digestsEqual() ? "equal" : "not shown equal",
+                            : end.soundness().digestsEqual() ? "equal" : "not confirmed equal",
                     end.unexplainedElections(),
                     end.snapshots(),
                     end.purgedSegments());
@@ -192,8 +197,8 @@ public record SoakResult(
         if (end.snapshots() == 0 && callsPerHour > 0 && perHour > 0) {
             out.printf(
                     Locale.ROOT,
-                    "log of a node: %.0f bytes a call, %.0f MB an hour; nodes delete what"
-                            + " nobody needs of it after each snapshot%n",
+                    "Raft log growth per node: %.0f bytes per call, %.0f MB per hour;"
+                            + " nodes purge old entries after each snapshot%n",
                     perHour / callsPerHour,
                     perHour / MB);
         }

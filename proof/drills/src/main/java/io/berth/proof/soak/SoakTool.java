@@ -97,7 +97,7 @@ public final class SoakTool extends Harness {
 
     private void awaitEnd(final CountDownLatch done) {
         if (!Await.until(CLOSE_LIMIT, () -> done.getCount() == 0)) {
-            step("the soak did not end in time; its functions may be left");
+            step("the soak did not stop in time; its functions may not have been deleted");
         }
     }
 
@@ -191,7 +191,7 @@ public final class SoakTool extends Harness {
             cell.createFunction(function);
             created.add(function);
             if (progress.isDue(System.nanoTime())) {
-                progress.update(System.nanoTime(), "functions made: " + i + " of " + all);
+                progress.update(System.nanoTime(), "functions created: " + i + " of " + all);
             }
         }
     }

@@ -243,7 +243,8 @@ public final class AzureTraceReader {
         if (found.size() != 1) {
             throw new TraceException(
                     String.format(
-                            "%s: %s with %s%s in the name and .csv or .csv.gz at the end, one wanted",
+                            "%s: found %s with %s%s in the name and the extension .csv or"
+                                    + " .csv.gz; expected exactly one",
                             directory,
                             found.isEmpty() ? "no file" : found.size() + " files",
                             kind,

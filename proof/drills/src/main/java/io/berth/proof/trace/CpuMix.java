@@ -6,7 +6,8 @@ import static io.berth.wire.CpuLoad.ONE;
 public final class CpuMix {
     /** The mix, as reports state it. */
     public static final String DESCRIPTION =
-            "half of the functions compute all the time, a quarter 50 % and a quarter 10 % of it";
+            "half of the functions use 100 % of a core, a quarter use 50 % and"
+                    + " a quarter use 10 %";
 
     private static final int[] SHARES = {ONE, ONE, ONE / 2, ONE / 10};
     private static final int SHARE_PART = -3;

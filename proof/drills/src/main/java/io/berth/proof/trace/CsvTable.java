@@ -121,7 +121,7 @@ final class CsvTable implements Closeable {
             }
         }
         if (isQuoted) {
-            throw error(String.valueOf(found.size() + 1), "a quote has no end");
+            throw error(String.valueOf(found.size() + 1), "unclosed quote");
         }
         found.add(cell.toString());
         return found.toArray(new String[0]);

@@ -44,7 +44,7 @@ public final class ReplayPlan {
             throw new TraceException(
                     "the slice ends at minute "
                             + (settings.fromMinute() + settings.minutes())
-                            + ", the trace at minute "
+                            + ", but the trace ends at minute "
                             + trace.minutes());
         }
         final Function<String, String> shorten = shortener(trace);

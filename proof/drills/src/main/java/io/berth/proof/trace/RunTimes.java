@@ -15,13 +15,14 @@ public record RunTimes(double[] percentilesMs, double averageMs) {
     public RunTimes {
         if (percentilesMs.length != PERCENTS.length) {
             throw new IllegalArgumentException(
-                    PERCENTS.length + " percentiles wanted, not " + percentilesMs.length);
+                    PERCENTS.length + " percentiles expected, not " + percentilesMs.length);
         }
         double previous = 0;
         for (final double percentile : percentilesMs) {
             if (!(percentile >= previous)) {
                 throw new IllegalArgumentException(
-                        "percentiles fall or are below 0: " + Arrays.toString(percentilesMs));
+                        "percentiles must not decrease or be negative: "
+                                + Arrays.toString(percentilesMs));
             }
             previous = percentile;
         }

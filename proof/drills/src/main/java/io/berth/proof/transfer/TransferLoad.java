@@ -131,7 +131,7 @@ final class TransferLoad implements AutoCloseable {
             client.idle(client.doWork(), CHUNK_NS);
         }
         if (failure != null) {
-            throw new CheckFailed("a call did not count its bytes: " + failure);
+            throw new CheckFailed("a call failed or returned the wrong byte count: " + failure);
         }
     }
 

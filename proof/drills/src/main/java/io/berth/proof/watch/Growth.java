@@ -29,7 +29,7 @@ public record Growth(
                         resource.text(perHour),
                         resource.text(from),
                         resource.text(to),
-                        String.format(Locale.ROOT, ", by chance %.1g)", p));
+                        String.format(Locale.ROOT, ", p-value %.1g)", p));
     }
 
     Map<String, Object> toMap() {

@@ -263,7 +263,7 @@ public final class ResourceWatch {
                 .column("ERRORS", ProcessWatch::errors)
                 .column("COLLECTIONS", process -> ofGc(process, GcLog::collections))
                 .column(
-                        "LONGEST ms",
+                        "MAX GC PAUSE ms",
                         process ->
                                 ofGc(
                                         process,
@@ -271,7 +271,7 @@ public final class ResourceWatch {
                 .print(out);
         final List<String> unjudged = notJudged();
         if (!unjudged.isEmpty()) {
-            out.println("too short a time to judge growth: " + String.join(", ", unjudged));
+            out.println("run too short to assess resource growth: " + String.join(", ", unjudged));
         }
         growing().forEach(growth -> out.println("GROWS: " + growth));
         faults().forEach(fault -> out.println("FAULT: " + fault));

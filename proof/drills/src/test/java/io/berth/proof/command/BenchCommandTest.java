@@ -19,8 +19,8 @@ class BenchCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--only=ehco          | --only: there is no 'ehco' to measure, but udp, echo, decision, invoke, booked",
-                "--only=              | --only: there is no '' to measure, but udp",
+                "--only=ehco          | --only: cannot measure 'ehco'; choose from udp, echo, decision, invoke, booked",
+                "--only=              | --only: cannot measure ''; choose from udp",
                 "--rounds=19          | --rounds must be at least 20 (5 with --quick), not 19",
                 "--quick --rounds=4   | --rounds must be at least 5, not 4",
                 "--rounds=1001        | rounds must be 5 to 1000, not 1001",
@@ -30,7 +30,7 @@ class BenchCommandTest {
                 "--window=257         | the window must be 64 to 256, not 257",
                 "--sync=2             | --sync must be 0 or 1, not 2",
                 "--profile=fast       | --profile must be dev or low-latency, not fast",
-                "--plot=latency.pdf   | --plot latency.pdf ends neither with .png nor with .svg",
+                "--plot=latency.pdf   | --plot latency.pdf must end in .png or .svg",
                 "--json=/no/such/dir  | cannot write /no/such/dir: its directory is missing",
             })
     void shouldTellInOneLineWhatIsWrong(final String options, final String line) {

@@ -25,7 +25,7 @@ class FailoverCommandTest {
         "--stall=1ms,--stall is 100ms to 5m",
         "--snapshot-every=-1,--snapshot-every is 0 to 10000",
         "--soak=25h,longer than 24h",
-        "--plot=x.pdf,ends neither with .png nor with .svg",
+        "--plot=x.pdf,must end in .png or .svg",
         "--json=/no/such/directory/f.json,cannot write"
     })
     void shouldRefuseAWrongOptionInOneLine(final String option, final String expected) {

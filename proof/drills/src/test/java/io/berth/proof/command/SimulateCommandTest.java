@@ -82,7 +82,7 @@ class SimulateCommandTest {
         assertTrue(report.get("rejectedByReason").isObject());
         assertTrue(Files.size(plot) > 10_000);
         final String text = out.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains("those of a Poisson process"), text);
+        assertTrue(text.contains("arrivals are random (Poisson)"), text);
         assertTrue(text.contains("80 workers of 32768 MB in 3 zones"), text);
         assertTrue(text.contains("machine: "), text);
     }
@@ -139,7 +139,7 @@ class SimulateCommandTest {
         assertLine("--minutes is 1 to 1440", "--minutes", "1441");
         assertLine("--scale is 0.001 to 1000", "--scale", "0");
         assertLine("--day is 1 to 14, or 0", "--day", "15");
-        assertLine("--plot p.gif ends neither with .png nor with .svg", "--plot", "p.gif");
+        assertLine("--plot p.gif must end in .png or .svg", "--plot", "p.gif");
         Files.writeString(
                 sample.resolve("memory.csv.gz"),
                 "HashApp,HashOwner,AverageAllocatedMb\na,b,much\n");
@@ -149,7 +149,7 @@ class SimulateCommandTest {
         Files.delete(sample.resolve("memory.csv.gz"));
         assertLine(
                 sample
-                        + ": no file with memory in the name and .csv or .csv.gz at the end, one wanted");
+                        + ": found no file with memory in the name and the extension .csv or .csv.gz; expected exactly one");
     }
 
     @Test

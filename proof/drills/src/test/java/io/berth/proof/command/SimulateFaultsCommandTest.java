@@ -94,7 +94,7 @@ class SimulateFaultsCommandTest {
         }
         assertTrue(report.get("commands").get("createFunction").asLong() > 0, text());
         assertTrue(report.get("leftOut").toString().contains("raiseCellEpoch"), text());
-        assertTrue(text().contains("runs under them") && text().contains("CELL_RESTORES"), text());
+        assertTrue(text().contains("booked runs;") && text().contains("CELL_RESTORES"), text());
     }
 
     @Test
@@ -128,9 +128,9 @@ class SimulateFaultsCommandTest {
         assertWrong("--entries is 1 to 100000000", "--seeds", "1", "--entries", "0");
         assertWrong("--threads is 1 to 256", "--seeds", "1", "--threads", "257");
         assertWrong("cannot read", "--replay", directory.resolve("none") + "");
-        assertWrong("is no history: ", "--replay", text + "");
-        assertWrong("is no history: it is not a JSON object", "--replay", list + "");
-        assertWrong("is no history: seed is missing", "--replay", empty + "");
+        assertWrong("is not a history: ", "--replay", text + "");
+        assertWrong("is not a history: it is not a JSON object", "--replay", list + "");
+        assertWrong("is not a history: seed is missing", "--replay", empty + "");
         assertWrong("--replay cannot be combined", "--replay", empty + "", "--seeds", "1");
         assertWrong("cannot write", "--seeds", "1", "--history", directory + "");
     }

@@ -16,7 +16,7 @@ class EvennessTest {
         evenness.add(Map.of("a", cpu(8_000), "b", cpu(3_600)));
 
         assertEquals(
-                "150 / 200 %, 55 / 90 %  (mean / highest of each worker; the CPU is modelled)",
+                "150 / 200 %, 55 / 90 %  (mean / peak simulated CPU load per worker)",
                 evenness.loadsText());
         assertEquals(
                 Map.of(

@@ -26,6 +26,6 @@ class HistogramFileTest {
         final UserError error =
                 assertThrows(
                         UserError.class, () -> HistogramFile.write(FULL, new LatencySummary()));
-        assertEquals("cannot write /dev/full: no room, or the disk failed", error.getMessage());
+        assertEquals("cannot write /dev/full: the disk is full or has failed", error.getMessage());
     }
 }

@@ -108,7 +108,8 @@ class ReplayReportTest {
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
         report.print(new PrintStream(text, true, StandardCharsets.UTF_8));
         assertTrue(
-                text.toString(StandardCharsets.UTF_8).contains("warning: some were sent up to 120"),
+                text.toString(StandardCharsets.UTF_8)
+                        .contains("warning: some calls were sent up to 120"),
                 text::toString);
     }
 

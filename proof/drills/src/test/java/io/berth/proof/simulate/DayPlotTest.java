@@ -85,6 +85,6 @@ class DayPlotTest {
                         UserError.class,
                         () -> io.berth.proof.output.PlotFile.checkEnding(Path.of("day.pdf")));
 
-        assertEquals("--plot day.pdf ends neither with .png nor with .svg", failure.getMessage());
+        assertEquals("--plot day.pdf must end in .png or .svg", failure.getMessage());
     }
 }

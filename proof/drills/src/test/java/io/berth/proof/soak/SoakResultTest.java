@@ -96,7 +96,7 @@ class SoakResultTest {
         doubleGranted = 1;
         assertFalse(result(1).holds(0));
         assertEquals(
-                "the soak failed: 2 results were not their payloads, 1 slots were granted twice, not all nodes have shown equal digests in time",
+                "the soak failed: 2 results differed from their payloads, 1 slots were granted twice, not all nodes have shown equal digests in time",
                 result(1).complaint(0));
     }
 

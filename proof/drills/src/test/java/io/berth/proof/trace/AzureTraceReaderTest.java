@@ -180,7 +180,7 @@ class AzureTraceReaderTest {
 
         assertEquals(
                 directory
-                        + ": no file with memory in the name and .csv or .csv.gz at the end, one wanted",
+                        + ": found no file with memory in the name and the extension .csv or .csv.gz; expected exactly one",
                 failure.getMessage());
     }
 
@@ -367,7 +367,7 @@ class AzureTraceReaderTest {
                 assertThrows(TraceException.class, () -> AzureTraceReader.readDirectory(directory));
         assertEquals(
                 directory
-                        + ": 2 files with invocations in the name and .csv or .csv.gz at the end, one wanted",
+                        + ": found 2 files with invocations in the name and the extension .csv or .csv.gz; expected exactly one",
                 failure.getMessage());
     }
 

@@ -102,7 +102,8 @@ class ReplayPlanTest {
                                 ReplayPlan.of(
                                         trace(), new ReplaySettings(2, 2, 1, 1, 1_000, 1_000, 10)));
 
-        assertEquals("the slice ends at minute 4, the trace at minute 3", failure.getMessage());
+        assertEquals(
+                "the slice ends at minute 4, but the trace ends at minute 3", failure.getMessage());
     }
 
     @Test
