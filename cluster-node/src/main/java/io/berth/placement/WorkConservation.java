@@ -57,7 +57,7 @@ final class WorkConservation {
             return null;
         }
         if (core.warm.hasAny(function)) {
-            return "its head waits though a sandbox of its own is idle";
+            return "its first queued call waits though one of its sandboxes is idle";
         }
         final long missing = core.demand.missing(function);
         final boolean isStartable =
@@ -67,7 +67,9 @@ final class WorkConservation {
                         && core.scaleUp.untilNextNs(function) == 0
                         && core.quotas.admits(function)
                         && core.starts.choice.fitsAnywhere(function);
-        return isStartable ? "its head waits though a worker has room for a start" : null;
+        return isStartable
+                ? "its first queued call waits though a worker has capacity for a new sandbox"
+                : null;
     }
 
     private boolean isTurnOfOthers(final int tenant) {

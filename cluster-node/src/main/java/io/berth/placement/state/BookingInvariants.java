@@ -40,13 +40,20 @@ final class BookingInvariants {
         }
         for (int i = 0; i < invocations.highWater(); i++) {
             if (invocations.isLive(i) && invocations.get(i, InvocationTable.CLIENT) != NONE) {
-                equal("share of the client", i, shares.getOrDefault(keyOf(i), 0), open.share(i));
+                equal(
+                        "the client's share of bookings",
+                        i,
+                        shares.getOrDefault(keyOf(i), 0),
+                        open.share(i));
             }
         }
         equal("open bookings", 0, bookings, open.size());
         equal("granted bookings", 0, granted, open.granted());
         checkCounts();
-        holds(open.areRecalled() == recalled > 0, "recalled bookings", recalled);
+        holds(
+                open.areRecalled() == recalled > 0,
+                "the recall flag disagrees with the number of recalled bookings",
+                recalled);
         equal("bookings of functions", 0, bookings, walk(state.functions, open.ofFunction));
         equal("bookings of tenants", 0, bookings, walk(state.tenants, open.ofTenant));
     }
@@ -102,10 +109,10 @@ final class BookingInvariants {
             long token = 0;
             int booking = owners.isLive(owner) ? list.first(owner) : NONE;
             while (booking != NONE) {
-                holds(open.isOpen(booking), "listed but not open, booking", booking);
+                holds(open.isOpen(booking), "a listed booking is not open", booking);
                 holds(
                         invocations.get(booking, InvocationTable.TOKEN) > token,
-                        "not in the order of grants, booking",
+                        "a booking is not listed in grant order",
                         booking);
                 token = invocations.get(booking, InvocationTable.TOKEN);
                 found++;
@@ -116,14 +123,14 @@ final class BookingInvariants {
     }
 
     private void checkWaiting(final int i) {
-        holds(invocations.get(i, InvocationTable.BOOKING) == 0, "a booking that waits", i);
+        holds(invocations.get(i, InvocationTable.BOOKING) == 0, "a booking is queued", i);
         int booking = invocations.get(i, InvocationTable.RECALL_PEER);
         while (booking != NONE) {
             holds(
                     invocations.isLive(booking)
                             && invocations.get(booking, InvocationTable.RECALL) != 0
                             && invocations.get(booking, InvocationTable.RECALL_PEER) == i,
-                    "recalled for another call, booking",
+                    "a call's booking was recalled for another call",
                     booking);
             booking = invocations.get(booking, InvocationTable.NEXT_RECALL);
         }
@@ -137,7 +144,7 @@ final class BookingInvariants {
                     invocations.isLive(waiting)
                             && invocations.get(waiting, InvocationTable.STATE)
                                     == InvocationTable.QUEUED,
-                    "recalled for nobody, booking",
+                    "a booking is recalled for a call that is not queued",
                     i);
         }
         final int sandbox = invocations.get(i, InvocationTable.SANDBOX);
@@ -151,7 +158,7 @@ final class BookingInvariants {
                         || state.sandboxes.get(sandbox, SandboxTable.STATE) != SandboxTable.BUSY
                         || state.sandboxes.get(sandbox, SandboxTable.RETIRING) == 1
                         || state.workers.get(worker, WorkerTable.STATE) == WorkerState.DEAD.value(),
-                "a booking that no one ends",
+                "a booking has no deadline or other way to end",
                 i);
     }
 }

@@ -39,19 +39,19 @@ final class KeepInvariants {
             kept[f] += sandboxes.get(s, SandboxTable.KEPT) == 0 ? 0 : 1;
             starting[f] += sandboxes.get(s, SandboxTable.KEPT) == 2 ? 1 : 0;
             if (workers.get(sandboxes.get(s, SandboxTable.WORKER), WorkerTable.SWEEP) == 0) {
-                equal(
-                        "what the sandbox counts as provisioned",
-                        sandboxes,
-                        s,
-                        SandboxTable.KEPT,
-                        counts(s));
+                equal("provisioned state of sandbox", sandboxes, s, SandboxTable.KEPT, counts(s));
             }
         }
         for (int f = 0; f < functions.highWater(); f++) {
             if (functions.isLive(f) && functions.get(f, FunctionTable.DELETED) == 0) {
-                equal("kept of function", functions, f, FunctionTable.KEPT, kept[f]);
                 equal(
-                        "kept and starting of function",
+                        "provisioned sandboxes of function",
+                        functions,
+                        f,
+                        FunctionTable.KEPT,
+                        kept[f]);
+                equal(
+                        "starting provisioned sandboxes of function",
                         functions,
                         f,
                         FunctionTable.KEPT_STARTING,
@@ -91,7 +91,7 @@ final class KeepInvariants {
         for (int f = state.provisionWork.first(CELL); f != NONE; f = state.provisionWork.next(f)) {
             holds(
                     functions.isLive(f) && functions.get(f, FunctionTable.IN_PROVISION) == 1,
-                    "to be provisioned",
+                    "a function is wrongly listed for provisioning",
                     f);
             listed++;
         }
@@ -101,25 +101,25 @@ final class KeepInvariants {
                 f = state.provisionWaiters.next(f)) {
             holds(
                     functions.isLive(f) && functions.get(f, FunctionTable.IN_PROVISION) == 2,
-                    "waits for room",
+                    "a function is wrongly listed as waiting for capacity",
                     f);
             final boolean isMissing =
                     functions.get(f, FunctionTable.KEPT)
                             < functions.get(f, FunctionTable.PROVISIONED);
             holds(
                     !isMissing || state.deadlines.isSet(DeadlineQueue.FUNCTION, f),
-                    "waits for room without an end",
+                    "a function waits for capacity without a deadline",
                     f);
             waiters++;
         }
         equal(
-                "waiters for provisioned room",
+                "functions waiting for capacity to provision",
                 0,
                 waiters,
                 state.cell.get(CellTable.PROVISION_WAITERS));
         holds(
                 state.cell.get(CellTable.PROVISION_CREDITS) <= waiters,
-                "credits for provisioned room",
+                "provisioning credits exceed the waiting functions",
                 0);
         for (int f = 0; f < functions.highWater(); f++) {
             if (functions.isLive(f)) {
@@ -133,12 +133,12 @@ final class KeepInvariants {
                         !isMissing
                                 || functions.get(f, FunctionTable.IN_PROVISION) != 0
                                 || state.deadlines.isSet(DeadlineQueue.FUNCTION, f),
-                        "misses provisioned sandboxes that no one starts, function",
+                        "a function lacks provisioned sandboxes, and no start is scheduled",
                         f);
             }
         }
         equal("functions to be provisioned", 0, 0, listed);
-        equal("functions that wait for room", 0, 0, waiters);
+        equal("functions that wait for capacity", 0, 0, waiters);
     }
 
     private void checkIdleOrder() {
@@ -157,10 +157,10 @@ final class KeepInvariants {
                             sandboxes.isLive(s)
                                     && sandboxes.get(s, SandboxTable.WORKER) == w
                                     && sandboxes.get(s, SandboxTable.STATE) == SandboxTable.IDLE;
-                    holds(belongs, "in the order of idle ones but not idle there, sandbox", s);
+                    holds(belongs, "a sandbox is wrongly in a worker's eviction order", s);
                     holds(
                             before == NONE || state.idleOrder.isBefore(before, s),
-                            "out of order among the idle ones, sandbox",
+                            "an idle sandbox is out of eviction order",
                             s);
                     before = s;
                     count++;
@@ -172,10 +172,10 @@ final class KeepInvariants {
                                     && sandboxes.get(s, SandboxTable.WORKER) == w
                                     && sandboxes.get(s, SandboxTable.STATE) == SandboxTable.IDLE
                                     && sandboxes.get(s, SandboxTable.RECENT_PLACE) == i + 1;
-                    holds(belongs, "among those last idle but not idle there, sandbox", s);
+                    holds(belongs, "a sandbox is wrongly listed as recently idle", s);
                     count++;
                 }
-                equal("length of the order of idle ones of worker", w, idle[w], count);
+                equal("listed idle sandboxes of worker", w, idle[w], count);
                 equal("idle sandboxes of worker", workers, w, WorkerTable.IDLE, idle[w]);
             }
         }
@@ -187,7 +187,7 @@ final class KeepInvariants {
         for (int f = 0; f < functions.highWater(); f++) {
             if (functions.isLive(f) && functions.get(f, FunctionTable.HISTOGRAM) != NONE) {
                 final int histogram = functions.get(f, FunctionTable.HISTOGRAM);
-                holds(table.isLive(histogram), "histogram of the function is gone", f);
+                holds(table.isLive(histogram), "a function's histogram no longer exists", f);
                 equal("function of histogram", table, histogram, HistogramTable.FUNCTION, f);
                 int sum = 0;
                 for (int bin = 0; bin < HistogramTable.BINS.length; bin++) {

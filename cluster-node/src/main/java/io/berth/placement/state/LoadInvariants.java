@@ -28,7 +28,11 @@ final class LoadInvariants {
                 }
             }
         }
-        equal("CPU sums", 0, 1, state.cpu.isSameAs(recounted, activeTenants(state)) ? 1 : 0);
+        equal(
+                "validity flag of the CPU sums",
+                0,
+                1,
+                state.cpu.isSameAs(recounted, activeTenants(state)) ? 1 : 0);
     }
 
     private static long[] charges(final PlacementState state) {
@@ -39,7 +43,7 @@ final class LoadInvariants {
                 final int charge = invocations.get(invocation, InvocationTable.CPU_CHARGE);
                 final int sandbox = invocations.get(invocation, InvocationTable.SANDBOX);
                 if (sandbox == NONE) {
-                    equal("charge without a slot", invocation, 0, charge);
+                    equal("CPU charge of an invocation without a slot", invocation, 0, charge);
                 } else {
                     charged[state.sandboxes.get(sandbox, SandboxTable.WORKER)] += charge;
                 }

@@ -38,15 +38,18 @@ final class SlotInvariants {
         if (holder == NONE) {
             holds(
                     sandboxes.get(i, SandboxTable.STATE) != SandboxTable.BUSY,
-                    "a held slot that no one owns, sandbox",
+                    "a BUSY sandbox has a held slot without a holder",
                     i);
             return;
         }
-        holds(invocations.isLive(holder), "the holder is gone, sandbox", i);
-        holds(invocations.slot(holder) == slot, "slot with two holders, sandbox", i);
+        holds(invocations.isLive(holder), "a sandbox's slot holder no longer exists", i);
+        holds(
+                invocations.slot(holder) == slot,
+                "a sandbox's slot holder refers to another slot",
+                i);
         holds(
                 invocations.get(holder, InvocationTable.TOKEN) == slots.token(slot),
-                "token of the holder, sandbox",
+                "a sandbox's slot and its holder have different tokens",
                 i);
     }
 
@@ -55,16 +58,19 @@ final class SlotInvariants {
         final boolean isRetiring = sandboxes.get(i, SandboxTable.RETIRING) == 1;
         if (sandboxes.get(i, SandboxTable.POOLED) == SandboxTable.HAS_ROOM) {
             final int before = state.busy.previous(i);
-            holds(isBusy && sandboxes.isShared(i) && !isRetiring, "listed with room, sandbox", i);
+            holds(
+                    isBusy && sandboxes.isShared(i) && !isRetiring,
+                    "a sandbox is wrongly listed as having a free slot",
+                    i);
             holds(
                     before == NONE
                             || sandboxes.get(before, SandboxTable.POOLED) == SandboxTable.HAS_ROOM,
-                    "has room behind one that has none, sandbox",
+                    "a sandbox with a free slot is listed after a full one",
                     i);
         }
         holds(
                 !isRetiring || !isBusy || state.deadlines.isSet(DeadlineQueue.SANDBOX, i),
-                "retires without an end, sandbox",
+                "a retiring sandbox has no deadline",
                 i);
     }
 }

@@ -50,7 +50,7 @@ public final class StateInvariants {
     static void equal(final String what, final int index, final long expected, final long actual) {
         if (expected != actual) {
             throw new Violation(
-                    what + " of " + index + " is " + actual + ", recounted " + expected);
+                    what + " (index " + index + ") is " + actual + ", but should be " + expected);
         }
     }
 
@@ -102,8 +102,8 @@ public final class StateInvariants {
                 free++;
             }
             equal("size of table", t, live, table.size());
-            equal("high water of table", t, live + retired + free, table.highWater());
-            holds(table.highWater() <= table.capacity(), "table above its bound", t);
+            equal("high-water mark of table", t, live + retired + free, table.highWater());
+            holds(table.highWater() <= table.capacity(), "a table exceeds its capacity", t);
         }
     }
 
@@ -122,14 +122,14 @@ public final class StateInvariants {
         final int worker = sandboxes.get(i, SandboxTable.WORKER);
 
         final boolean isHeld = sandboxes.get(i, SandboxTable.HELD) == 1;
-        holds(workers.isLive(worker), "worker of a sandbox is gone, sandbox", i);
+        holds(workers.isLive(worker), "a sandbox's worker no longer exists", i);
         holds(
                 functions.isLive(sandboxes.get(i, SandboxTable.FUNCTION)),
-                "function of a sandbox is gone, sandbox",
+                "a sandbox's function no longer exists",
                 i);
         holds(
                 current >= SandboxTable.STARTING && current <= SandboxTable.STUCK,
-                "state of a sandbox",
+                "a sandbox has an invalid state",
                 i);
 
         if (current == SandboxTable.BUSY) {
@@ -142,20 +142,20 @@ public final class StateInvariants {
         if (current == SandboxTable.LOST) {
             holds(
                     workers.get(worker, WorkerTable.STATE) == WorkerState.DEAD.value(),
-                    "LOST on a live worker, sandbox",
+                    "a sandbox is LOST on a live worker",
                     i);
             holds(
                     isHeld && state.deadlines.isSet(DeadlineQueue.SANDBOX, i),
-                    "LOST without an expiry, sandbox",
+                    "a LOST sandbox has no expiry",
                     i);
         }
         if (current == SandboxTable.STARTING || current == SandboxTable.IDLE) {
-            holds(state.deadlines.isSet(DeadlineQueue.SANDBOX, i), "sandbox without an expiry", i);
+            holds(state.deadlines.isSet(DeadlineQueue.SANDBOX, i), "a sandbox has no expiry", i);
         }
         if (current == SandboxTable.IDLE && sandboxes.get(i, SandboxTable.POOLED) == 0) {
             holds(
                     !state.isActive(worker) || workers.get(worker, WorkerTable.SWEEP) != 0,
-                    "an idle sandbox in no pool",
+                    "an idle sandbox is in no pool",
                     i);
         }
     }
@@ -182,19 +182,19 @@ public final class StateInvariants {
             if (functions.isLive(f)) {
                 equal("inFlight of function", functions, f, FunctionTable.IN_FLIGHT, counts[0][f]);
                 equal(
-                        "starting of function",
+                        "starting sandboxes of function",
                         functions,
                         f,
                         FunctionTable.STARTING,
                         counts[SandboxTable.STARTING][f]);
                 equal(
-                        "idle of function",
+                        "idle sandboxes of function",
                         functions,
                         f,
                         FunctionTable.IDLE,
                         counts[SandboxTable.IDLE][f]);
                 equal(
-                        "busy of function",
+                        "busy sandboxes of function",
                         functions,
                         f,
                         FunctionTable.BUSY,
@@ -204,13 +204,13 @@ public final class StateInvariants {
                     all += counts[s][f];
                 }
                 equal("sandboxes of function", functions, f, FunctionTable.SANDBOXES, all);
-                equal("queued of function", functions, f, FunctionTable.QUEUED, queued[f]);
+                equal("queued calls of function", functions, f, FunctionTable.QUEUED, queued[f]);
                 checkFunctionLists(f);
                 checkFunctionName(f);
             }
         }
-        equal("slots held in the cell", 0, sum(counts[0]), cell.get(CellTable.IN_FLIGHT));
-        equal("queued in the cell", 0, sum(queued), cell.get(CellTable.QUEUED));
+        equal("slots held in the cluster", 0, sum(counts[0]), cell.get(CellTable.IN_FLIGHT));
+        equal("calls queued in the cluster", 0, sum(queued), cell.get(CellTable.QUEUED));
     }
 
     private static int sum(final int[] values) {
@@ -227,9 +227,12 @@ public final class StateInvariants {
                         functions.get(f, FunctionTable.TENANT),
                         functions.get(f, FunctionTable.NAME));
         if (functions.get(f, FunctionTable.DELETED) == 0) {
-            equal("index by name of function", f, f, state.functionsByName.getValue(key));
+            equal("name index entry of function", f, f, state.functionsByName.getValue(key));
         } else {
-            holds(state.functionsByName.getValue(key) != f, "a deleted function under its name", f);
+            holds(
+                    state.functionsByName.getValue(key) != f,
+                    "a deleted function is still in the name index",
+                    f);
         }
     }
 
@@ -240,15 +243,15 @@ public final class StateInvariants {
             for (int i = queue.first(f); i != NONE; i = queue.next(i)) {
                 holds(
                         invocations.get(i, InvocationTable.PRIORITY) == priority,
-                        "priority in its queue, invocation",
+                        "an invocation is queued under the wrong priority",
                         i);
                 holds(
                         invocations.get(i, InvocationTable.STATE) == InvocationTable.QUEUED,
-                        "in a queue but not QUEUED",
+                        "an invocation is in a queue but not QUEUED",
                         i);
                 holds(
                         invocations.get(i, InvocationTable.FUNCTION) == f,
-                        "in the queue of another function",
+                        "an invocation is in another function's queue",
                         i);
                 queued++;
             }
@@ -260,7 +263,7 @@ public final class StateInvariants {
                             && sandboxes.get(s, SandboxTable.FUNCTION) == f
                             && sandboxes.get(s, SandboxTable.STATE) == SandboxTable.IDLE
                             && sandboxes.get(s, SandboxTable.POOLED) == 1;
-            holds(belongs, "in the warm pool but not idle, sandbox", s);
+            holds(belongs, "a sandbox in the warm pool is not idle", s);
         }
         for (int s = state.leaving.first(f); s != NONE; s = state.leaving.next(s)) {
             final boolean belongs =
@@ -268,13 +271,13 @@ public final class StateInvariants {
                             && sandboxes.get(s, SandboxTable.FUNCTION) == f
                             && sandboxes.get(s, SandboxTable.STATE) == SandboxTable.IDLE
                             && sandboxes.get(s, SandboxTable.POOLED) == SandboxTable.LEAVING;
-            holds(belongs, "waits for its replacement but not idle, sandbox", s);
+            holds(belongs, "a sandbox awaiting replacement is not idle", s);
         }
         int busy = 0;
         for (int s = state.busy.first(f); s != NONE; s = state.busy.next(s)) {
             holds(
                     sandboxes.get(s, SandboxTable.STATE) == SandboxTable.BUSY,
-                    "in the busy list but not BUSY, sandbox",
+                    "a sandbox in the busy list is not BUSY",
                     s);
             busy++;
         }
@@ -304,8 +307,13 @@ public final class StateInvariants {
         for (int t = 0; t < inFlight.length; t++) {
             if (state.tenants.isLive(t)) {
                 equal("inFlight of tenant", state.tenants, t, TenantTable.IN_FLIGHT, inFlight[t]);
-                equal("queued of tenant", state.tenants, t, TenantTable.QUEUED, queued[t]);
-                equal("reserved of tenant", state.tenants, t, TenantTable.RESERVED, reserved[t]);
+                equal("queued calls of tenant", state.tenants, t, TenantTable.QUEUED, queued[t]);
+                equal(
+                        "reserved concurrency of tenant",
+                        state.tenants,
+                        t,
+                        TenantTable.RESERVED,
+                        reserved[t]);
                 equal(
                         "reservedInFlight of tenant",
                         state.tenants,
@@ -313,7 +321,7 @@ public final class StateInvariants {
                         TenantTable.RESERVED_IN_FLIGHT,
                         reservedInFlight[t]);
                 equal(
-                        "index by name of tenant",
+                        "name index entry of tenant",
                         t,
                         t,
                         state.tenantsByName.getValue(state.tenants.get(t, TenantTable.NAME)));
@@ -330,16 +338,16 @@ public final class StateInvariants {
         holds(
                 functions.get(f, FunctionTable.SCALE_UP_LEVEL) >= 0
                         && functions.get(f, FunctionTable.SCALE_UP_LEVEL) <= full,
-                "level of the scale-up bucket of function",
+                "a function's scale-up bucket level is out of range",
                 f);
         holds(
                 functions.get(f, FunctionTable.SCALE_UP_AT_NS) <= state.nowNs(),
-                "scale-up bucket of the future",
+                "a function's scale-up bucket has a future timestamp",
                 f);
         holds(
                 (functions.get(f, FunctionTable.FAILED_STARTS) == 0)
                         == (functions.get(f, FunctionTable.LAST_FAILED_WORKER) == NONE),
-                "failed starts without a worker, function",
+                "a function's failed starts and last failed worker disagree",
                 f);
     }
 
@@ -361,30 +369,30 @@ public final class StateInvariants {
                     state.deadlines.isSet(DeadlineQueue.INVOCATION, i),
                     "a waiting invocation without a deadline",
                     i);
-            holds(client != NONE, "a waiting invocation that no one waits for", i);
+            holds(client != NONE, "a queued invocation has no client", i);
         } else {
             holds(
                     current == InvocationTable.PLACED,
                     "an open invocation that is neither QUEUED nor PLACED",
                     i);
             final int sandbox = invocations.get(i, InvocationTable.SANDBOX);
-            holds(sandboxes.isLive(sandbox), "sandbox of an invocation is gone", i);
+            holds(sandboxes.isLive(sandbox), "an invocation's sandbox no longer exists", i);
             holds(
                     state.slots.isHeld(invocations.slot(i))
                             && state.slots.holder(invocations.slot(i)) == i,
-                    "invocation without its slot",
+                    "a placed invocation is not its slot's holder",
                     i);
         }
         if (client != NONE) {
             final int slot = invocations.get(i, InvocationTable.REQUEST_SLOT);
-            holds(clients.isLive(client), "client of an invocation is gone", i);
+            holds(clients.isLive(client), "an invocation's client no longer exists", i);
             holds(
                     state.requestSlots.get(slot, RequestSlotTable.STATE) == RequestSlotTable.OPEN,
-                    "invocation with an ended request",
+                    "an open invocation's request has ended",
                     i);
             holds(
                     state.requestSlots.get(slot, RequestSlotTable.INVOCATION) == i,
-                    "request slot with another invocation",
+                    "an invocation's request slot refers to another invocation",
                     i);
         }
     }
@@ -406,11 +414,11 @@ public final class StateInvariants {
                 final int invocation = state.requestSlots.get(slot, RequestSlotTable.INVOCATION);
                 holds(
                         invocations.isLive(invocation),
-                        "open request without its invocation, slot",
+                        "an open request slot has no invocation",
                         slot);
                 holds(
                         invocations.get(invocation, InvocationTable.CLIENT) == c,
-                        "request of another client, slot",
+                        "a request slot refers to another client's invocation",
                         slot);
                 open++;
             }
@@ -430,7 +438,7 @@ public final class StateInvariants {
                     state.deadlines.isSet(DeadlineQueue.CLIENT, c)
                             || clients.get(c, ClientTable.SWEEPING) == 1
                             || clients.get(c, ClientTable.OPEN) > 0;
-            holds(ends, "a client without session, grace or anything open", c);
+            holds(ends, "a client has no session, grace period or open request", c);
         }
     }
 
@@ -444,13 +452,13 @@ public final class StateInvariants {
         for (int w = state.workerSweeps.first(CELL); w != NONE; w = state.workerSweeps.next(w)) {
             holds(
                     workers.isLive(w) && workers.get(w, WorkerTable.SWEEP) != 0,
-                    "list of worker sweeps",
+                    "a worker is wrongly listed for a sweep",
                     w);
         }
         for (int c = state.clientSweeps.first(CELL); c != NONE; c = state.clientSweeps.next(c)) {
             holds(
                     clients.isLive(c) && clients.get(c, ClientTable.SWEEPING) == 1,
-                    "list of client sweeps",
+                    "a client is wrongly listed for a sweep",
                     c);
         }
     }
@@ -461,16 +469,25 @@ public final class StateInvariants {
             final DeadlineHeap heap = queue.ofKind(kind);
             for (int i = 0; i < heap.size(); i++) {
                 final int owner = heap.ownerAt(i);
-                holds(heap.keyAt(i) <= heap.deadlineNs(owner), "a deadline before its key", owner);
-                holds(heap.placeOf(owner) == i, "a deadline that no one owns", owner);
-                holds(i == 0 || heap.keyAt((i - 1) >> 2) <= heap.keyAt(i), "heap order", i);
+                holds(
+                        heap.keyAt(i) <= heap.deadlineNs(owner),
+                        "a deadline is earlier than its heap key",
+                        owner);
+                holds(
+                        heap.placeOf(owner) == i,
+                        "a deadline's heap position disagrees with its owner",
+                        owner);
+                holds(
+                        i == 0 || heap.keyAt((i - 1) >> 2) <= heap.keyAt(i),
+                        "the deadline heap is out of order",
+                        i);
             }
         }
         final boolean hasWork = queue.earliest() != Long.MAX_VALUE;
         final boolean isHeld = cell.get(CellTable.HELD_EPOCH) > cell.get(CellTable.CELL_EPOCH);
         holds(
                 !hasWork || isHeld || cell.get(CellTable.TIMER_ARMED) == 1,
-                "deadlines but no timer",
+                "work is pending without an armed timer",
                 0);
     }
 }

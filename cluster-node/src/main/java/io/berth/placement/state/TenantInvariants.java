@@ -82,7 +82,7 @@ final class TenantInvariants {
                         functions.isLive(function)
                                 ? functions.get(function, FunctionTable.TENANT)
                                 : NONE);
-                equal("places of an idle function", function, 1, ++listed[function]);
+                equal("list entries of an idle function", function, 1, ++listed[function]);
                 function = state.idleFunctions.next(function);
             }
         }
@@ -94,7 +94,7 @@ final class TenantInvariants {
                                             functions.get(function, FunctionTable.TENANT),
                                             TenantTable.MEMORY_QUOTA_MB)
                                     > 0;
-            equal("places of an idle function", function, belongs ? 1 : 0, listed[function]);
+            equal("list entries of an idle function", function, belongs ? 1 : 0, listed[function]);
         }
     }
 }

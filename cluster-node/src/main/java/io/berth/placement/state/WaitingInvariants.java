@@ -29,12 +29,15 @@ final class WaitingInvariants {
             }
         }
         StateInvariants.equal(
-                "waiters for room", 0, all, state.cell.get(CellTable.CAPACITY_WAITERS));
+                "functions waiting for capacity",
+                0,
+                all,
+                state.cell.get(CellTable.CAPACITY_WAITERS));
         int holders = 0;
         for (int t = 0; t < tenants.highWater(); t++) {
             if (tenants.isLive(t)) {
                 StateInvariants.equal(
-                        "waiters for room of tenant",
+                        "functions waiting for capacity in tenant",
                         tenants,
                         t,
                         TenantTable.CAPACITY_WAITERS,
@@ -52,7 +55,11 @@ final class WaitingInvariants {
                                 : 0;
             }
         }
-        StateInvariants.equal("tenants that gather", 0, holders, state.cell.get(CellTable.HOLDERS));
+        StateInvariants.equal(
+                "tenants that are accumulating capacity",
+                0,
+                holders,
+                state.cell.get(CellTable.HOLDERS));
     }
 
     private void checkFunction(final int f) {
@@ -61,18 +68,18 @@ final class WaitingInvariants {
             StateInvariants.holds(
                     functions.get(f, FunctionTable.QUEUED) > 0
                             || functions.get(f, FunctionTable.DELETED) == 1,
-                    "nothing waits for a listed function",
+                    "a function listed as waiting has no queued call",
                     f);
         }
         StateInvariants.holds(
                 functions.get(f, FunctionTable.STANDING) == 0
                         || functions.get(f, FunctionTable.QUEUED) > 0,
-                "an empty queue stands, function",
+                "a function's empty queue is marked as a standing queue",
                 f);
         StateInvariants.holds(
                 (functions.get(f, FunctionTable.PAID_STARTS) > 0)
                         == (functions.get(f, FunctionTable.PAID_MB) > 0),
-                "what was paid for, function",
+                "a function's prepaid starts and prepaid memory disagree",
                 f);
     }
 
@@ -82,7 +89,7 @@ final class WaitingInvariants {
         }
         StateInvariants.holds(
                 functions.get(root, FunctionTable.HEAP_PARENT) == NONE,
-                "root with a parent, function",
+                "the function at a heap's root has a parent",
                 root);
         return walkBelow(root, tenant);
     }
@@ -96,7 +103,7 @@ final class WaitingInvariants {
             final int child = functions.get(function, column);
             if (child != NONE) {
                 StateInvariants.equal(
-                        "parent in a heap of function",
+                        "heap parent of function",
                         functions,
                         child,
                         FunctionTable.HEAP_PARENT,
@@ -104,7 +111,7 @@ final class WaitingInvariants {
                 StateInvariants.holds(
                         !state.runnable.isBefore(child, function)
                                 || functions.get(function, FunctionTable.PAID_STARTS) > 0,
-                        "order in a heap, function",
+                        "a function is out of heap order",
                         child);
                 found += walkBelow(child, tenant);
             }

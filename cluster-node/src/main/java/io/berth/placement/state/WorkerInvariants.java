@@ -34,7 +34,7 @@ final class WorkerInvariants {
                         state.deadlines.isSet(DeadlineQueue.SUSPECT, w)
                                 || workers.get(w, WorkerTable.STATE) == WorkerState.DEAD.value()
                                 || workers.get(w, WorkerTable.SUSPECT_UNTIL_NS) <= state.nowNs(),
-                        "suspect without an end, worker",
+                        "a suspect worker has no deadline for the suspicion",
                         w);
                 if (state.isActive(w)) {
                     active++;
@@ -45,7 +45,10 @@ final class WorkerInvariants {
         }
         equal("memory of ACTIVE workers", 0, totalMb, cell.get(CellTable.TOTAL_MB));
         equal("memory used on ACTIVE workers", 0, usedMb, cell.get(CellTable.USED_MB));
-        holds(state.fleet.hasSuspects() == suspects > 0, "suspect workers, recounted", suspects);
+        holds(
+                state.fleet.hasSuspects() == suspects > 0,
+                "the suspect flag disagrees with the number of suspect workers",
+                suspects);
         equal("candidates", 0, active, state.candidates.size());
         for (int i = 0; i < state.candidates.size(); i++) {
             final int worker = state.candidates.get(i);
@@ -67,7 +70,7 @@ final class WorkerInvariants {
         for (int s = state.workerSandboxes.first(w); s != NONE; s = state.workerSandboxes.next(s)) {
             holds(
                     sandboxes.isLive(s) && sandboxes.get(s, SandboxTable.WORKER) == w,
-                    "in the list of another worker, sandbox",
+                    "a sandbox is in another worker's list",
                     s);
             final int memoryMb = sandboxes.get(s, SandboxTable.MEMORY_MB);
             final int current = sandboxes.get(s, SandboxTable.STATE);
@@ -83,9 +86,9 @@ final class WorkerInvariants {
         equal("usedMb of worker", workers, w, WorkerTable.USED_MB, used);
         equal("idleMb of worker", workers, w, WorkerTable.IDLE_MB, idle);
         equal("stoppingMb of worker", workers, w, WorkerTable.STOPPING_MB, stopping);
-        equal("stopping of worker", workers, w, WorkerTable.STOPPING, stoppingCount);
-        equal("starting of worker", workers, w, WorkerTable.STARTING, starting);
-        equal("busy of worker", workers, w, WorkerTable.BUSY, busy);
+        equal("stopping sandboxes of worker", workers, w, WorkerTable.STOPPING, stoppingCount);
+        equal("starting sandboxes of worker", workers, w, WorkerTable.STARTING, starting);
+        equal("busy sandboxes of worker", workers, w, WorkerTable.BUSY, busy);
         checkCommands(w);
         checkPlacing(w);
         final int current = workers.get(w, WorkerTable.STATE);
@@ -93,7 +96,7 @@ final class WorkerInvariants {
             holds(
                     workers.get(w, WorkerTable.SANDBOXES) > 0
                             || workers.get(w, WorkerTable.SWEEP) != 0,
-                    "a dead worker of which nothing remains",
+                    "a dead worker without sandboxes was not removed",
                     w);
             holds(
                     workers.get(w, WorkerTable.SESSION_ID) == NO_SESSION,
@@ -102,10 +105,10 @@ final class WorkerInvariants {
         } else {
             holds(
                     state.deadlines.isSet(DeadlineQueue.WORKER, w),
-                    "worker without silence or grace",
+                    "a worker has no silence timeout or grace period",
                     w);
             equal(
-                    "index by name of worker",
+                    "name index entry of worker",
                     w,
                     w,
                     state.workersByName.getValue(workers.get(w, WorkerTable.NAME)));
@@ -125,7 +128,7 @@ final class WorkerInvariants {
         final boolean isLeft = workers.get(w, WorkerTable.DRAINING) != 0;
         if (current == WorkerState.ACTIVE.value() || current == WorkerState.DRAINING.value()) {
             equal(
-                    "draining of worker",
+                    "draining state of worker",
                     w,
                     isLeft ? 1 : 0,
                     current == WorkerState.DRAINING.value() ? 1 : 0);
@@ -137,12 +140,12 @@ final class WorkerInvariants {
                     isByZone == state.isEvacuated(w)
                             || cell.get(CellTable.ZONE_CURSOR) != NONE
                             || current == WorkerState.DISCONNECTED.value(),
-                    "a worker that is not in line with the evacuated zones",
+                    "a worker's evacuation flag disagrees with the evacuated zones",
                     w);
             holds(
                     workers.get(w, WorkerTable.LABELS) == 0
                             || state.workerLabels.isCovered(workers.get(w, WorkerTable.LABELS)),
-                    "labels of a worker are not known to be carried",
+                    "a worker's labels are missing from the label index",
                     w);
         }
         if (current == WorkerState.ACTIVE.value()) {
@@ -156,12 +159,12 @@ final class WorkerInvariants {
             final boolean hasSlot = state.candidates.hasStartSlot(w);
             final int at = workers.get(w, WorkerTable.CANDIDATE);
             equal(
-                    "room of worker",
+                    "indexed free memory of worker",
                     w,
                     isOpen && hasSlot ? freeMb : CapacityIndex.NONE,
                     state.candidates.capacity().freeMb(at));
             equal(
-                    "room behind the starts of worker",
+                    "indexed free memory of worker without a start slot",
                     w,
                     isOpen && !hasSlot ? freeMb : CapacityIndex.NONE,
                     state.candidates.behindStarts().freeMb(at));
@@ -177,7 +180,7 @@ final class WorkerInvariants {
         for (int c = state.workerCommands.first(w); c != NONE; c = state.workerCommands.next(c)) {
             holds(
                     state.commands.isLive(c) && state.commands.get(c, CommandTable.WORKER) == w,
-                    "in the list of another worker, command",
+                    "a command is in another worker's list",
                     c);
             equal("number of command", state.commands, c, CommandTable.NUMBER, expected);
             expected++;
