@@ -115,7 +115,7 @@ final class CallBook {
             violations.add(
                     Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "call %d of %s is asked twice",
+                    "call %d of %s is submitted twice",
                     record.a,
                     processes.nameOfSource(record.source));
             return;
@@ -134,11 +134,11 @@ final class CallBook {
             violations.add(
                     wasAsked ? Promise.NOTHING_AFTER_END : Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "a payload leaves under %s for call %d of %s, which %s",
+                    "a payload is sent under %s for call %d of %s, which %s",
                     Run.under(record.c, record.f),
                     record.a,
                     processes.nameOfSource(record.source),
-                    wasAsked ? "has ended" : "was never asked");
+                    wasAsked ? "has ended" : "was never submitted");
             return;
         }
         final Attempt first = attempts.get(record.c);
@@ -148,8 +148,8 @@ final class CallBook {
             violations.add(
                     Promise.GRANTED_ONCE,
                     record.timeNs,
-                    "%s is placed for %s in slot %d of sandbox %#x, and was for %s in slot %d of"
-                            + " %#x",
+                    "%s is placed for %s in slot %d of sandbox %#x, but was already placed for %s"
+                            + " in slot %d of sandbox %#x",
                     Run.under(record.c, record.f),
                     describe(call),
                     record.small,
@@ -185,7 +185,7 @@ final class CallBook {
                     "call %d of %s ends %s",
                     record.a,
                     processes.nameOfSource(record.source),
-                    numbers.asked.contains(record.a) ? "again" : "and was never asked");
+                    numbers.asked.contains(record.a) ? "again" : "but was never submitted");
             return;
         }
         final CallEnd end = CallEnd.of(History.endOf(record.small));
@@ -229,7 +229,7 @@ final class CallBook {
                 violations.add(
                         Promise.NOT_RUN_NEVER_BEGINS,
                         record.timeNs,
-                        "%s ends NOT_RUN, and began under %s on %s",
+                        "%s ends NOT_RUN, but started under %s on %s",
                         describe(call),
                         Run.under(at.token, at.number),
                         processes.nameOfSource(at.run.source));
@@ -248,10 +248,10 @@ final class CallBook {
             violations.add(
                     Promise.RAN_HAS_A_RUN,
                     record.timeNs,
-                    "%s ends RAN, and its run under %s %s",
+                    "%s ends RAN, but its run under %s %s",
                     describe(call),
                     Run.under(record.c, record.f),
-                    run == null ? "never began" : run.lost ? "was lost" : "has not ended");
+                    run == null ? "never started" : run.lost ? "was lost" : "has not ended");
             return;
         }
         final RunOutcome told = RunOutcome.of(History.outcomeOf(record.small));
@@ -262,8 +262,8 @@ final class CallBook {
             violations.add(
                     Promise.RAN_AS_TOLD,
                     record.timeNs,
-                    "%s is told %s, result %#x, function %#x; its run under %s ended %s,"
-                            + " result %#x, function %#x",
+                    "%s received %s, result %#x, function %#x; its run under %s ended %s, result"
+                            + " %#x, function %#x",
                     describe(call),
                     told,
                     record.d,
@@ -313,8 +313,8 @@ final class CallBook {
                             Promise.UNKNOWN_WITH_CAUSE,
                             record.timeNs,
                             describe(call)
-                                    + " ends UNKNOWN(WORKER_LOST), and no worker was struck, cut,"
-                                    + " stuck or gone"));
+                                    + " ends UNKNOWN(WORKER_LOST), but no worker had a fault, was"
+                                    + " cut off, was stuck or exited"));
         }
     }
 
@@ -334,7 +334,7 @@ final class CallBook {
             violations.add(
                     Promise.NOT_RUN_NEVER_BEGINS,
                     run.beganNs,
-                    "%s ended NOT_RUN, and begins under %s on %s",
+                    "%s ended NOT_RUN, but starts under %s on %s",
                     describe(call),
                     Run.under(run.token, run.number),
                     processes.nameOfSource(run.source));
@@ -342,7 +342,7 @@ final class CallBook {
             violations.add(
                     Promise.AT_MOST_ONCE,
                     run.beganNs,
-                    "%s begins again, under %s on %s, and is not safe to repeat",
+                    "%s starts again, under %s on %s, but is not safe to repeat",
                     describe(call),
                     Run.under(run.token, run.number),
                     processes.nameOfSource(run.source));
@@ -371,9 +371,8 @@ final class CallBook {
             orphans++;
             call.orphan = true;
             call.answered =
-                    CallEnd
-                            .UNKNOWN; // A payload that was already sent may still start, but only
-                                      // once.
+                    CallEnd.UNKNOWN; // A payload that was already sent may still start, but only
+            // once.
             forgetWhatIsOver(call);
         }
         numbers(source).open.clear();
@@ -382,14 +381,14 @@ final class CallBook {
     /** Handles a client's normal exit, at which every open call is a violation. */
     void closed(final int source, final long timeNs) {
         for (final CallState call : numbers(source).open.values()) {
-            tellOpen(Promise.CALL_ENDS, call, timeNs, "its client has ended");
+            tellOpen(Promise.CALL_ENDS, call, timeNs, "its client has exited");
         }
     }
 
     void quiet(final long timeNs) {
         for (final Numbers numbers : bySource) {
             for (final CallState call : numbers.open.values()) {
-                tellOpen(Promise.QUIET, call, timeNs, "all must be quiet");
+                tellOpen(Promise.QUIET, call, timeNs, "the cluster must be idle");
             }
         }
     }
@@ -398,7 +397,7 @@ final class CallBook {
     void finish(final long timeNs) {
         for (final Numbers numbers : bySource) {
             for (final CallState call : numbers.open.values()) {
-                tellOpen(Promise.CALL_ENDS, call, timeNs, "the history is over");
+                tellOpen(Promise.CALL_ENDS, call, timeNs, "the history has ended");
             }
         }
         if (!processes.hadFault()) {
@@ -419,7 +418,7 @@ final class CallBook {
             violations.add(
                     promise,
                     timeNs,
-                    "%s, asked at %d, has no end and %s%s",
+                    "%s, submitted at %d, has no outcome although %s%s",
                     describe(call),
                     call.askedNs,
                     why,

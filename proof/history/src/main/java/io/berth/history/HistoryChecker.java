@@ -85,7 +85,7 @@ public final class HistoryChecker {
             violations.add(
                     Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "a record of an unknown kind, in part %d",
+                    "a record in history file %d has an unknown kind",
                     record.source);
             return;
         }
@@ -128,9 +128,9 @@ public final class HistoryChecker {
             violations.add(
                     Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "part %d begins %s",
+                    "history file %d begins %s",
                     record.source,
-                    kind == null ? "as no known kind" : "twice");
+                    kind == null ? "with an unknown kind of process" : "twice");
             return;
         }
         part.opened = true;
@@ -167,7 +167,7 @@ public final class HistoryChecker {
             violations.add(
                     Promise.AT_MOST_ONCE,
                     record.timeNs,
-                    "request %x of an SDK ran again, as attempt %d under token %d",
+                    "SDK request %x ran again, as attempt %d under token %d",
                     record.b,
                     record.small,
                     record.a);

@@ -285,8 +285,9 @@ final class LimitBook {
                 if (i + 1 > limit) {
                     return String.format(
                             java.util.Locale.ROOT,
-                            "%d runs at once up to token %#x (slot %d of sandbox %#x), and at most"
-                                    + " %d were allowed at its grant; the oldest is token %#x",
+                            "%d concurrent runs up to token %#x (slot %d of sandbox %#x), but at"
+                                    + " most %d were allowed when it was granted; the oldest is"
+                                    + " token %#x",
                             i + 1,
                             newest.token,
                             newest.slot,

@@ -115,10 +115,10 @@ final class ProcessBook {
             violations.add(
                     Promise.LIVE_WORKER,
                     record.timeNs,
-                    "%s says %s although it %s",
+                    "%s records %s although it %s",
                     nameOf(part.key),
                     record.kind,
-                    part.gone ? "is gone" : part.closed ? "has ended" : "has not begun");
+                    part.gone ? "is gone" : part.closed ? "has ended" : "has not started");
         }
         return false;
     }

@@ -153,7 +153,7 @@ final class RunBook {
             violations.add(
                     Promise.LIVE_SANDBOX,
                     record.timeNs,
-                    "sandbox %#x stopped and had not started",
+                    "sandbox %#x stopped but had never started",
                     record.a);
             return;
         }
@@ -162,7 +162,7 @@ final class RunBook {
                 violations.add(
                         Promise.RUN_ENDS_ONCE,
                         record.timeNs,
-                        "sandbox %#x stopped and token %#x still ran in it",
+                        "sandbox %#x stopped while token %#x still ran in it",
                         record.a,
                         slot.running);
                 forgetOpen(open.get(slot.running));
@@ -224,9 +224,8 @@ final class RunBook {
             run.attempt.run = run;
         }
         final Run other = open.put(run.token, run);
-        if (other
-                != null) { // The overlap was already reported as a violation, so ignore the other
-                           // run's end record.
+        if (other != null) { // The overlap was already reported as a violation, so ignore the other
+            // run's end record.
             repeated.add(other.token);
             limits.over(other);
         }
@@ -253,7 +252,7 @@ final class RunBook {
             violations.add(
                     Promise.LIVE_SANDBOX,
                     run.beganNs,
-                    "token %#x begins on %s in sandbox %#x, which is not there",
+                    "token %#x begins on %s in sandbox %#x, which does not exist",
                     run.token,
                     processes.nameOfSource(run.source),
                     run.sandboxId);
@@ -263,7 +262,7 @@ final class RunBook {
             violations.add(
                     Promise.LIVE_SANDBOX,
                     run.beganNs,
-                    "token %#x begins in sandbox %#x after a run in it was given up",
+                    "token %#x begins in sandbox %#x after a run in it was abandoned",
                     run.token,
                     run.sandboxId);
             return true;
@@ -314,8 +313,8 @@ final class RunBook {
                 violations.add(
                         Promise.PLACED_BEFORE_BEGUN,
                         run.beganNs,
-                        "%s of invocation %#x begins in slot %d of sandbox %#x on %s, and no"
-                                + " payload left under it",
+                        "%s of invocation %#x begins in slot %d of sandbox %#x on %s, but no"
+                                + " payload was sent under that token",
                         Run.under(run.token, run.number),
                         run.invocationId,
                         run.slot,
@@ -332,8 +331,8 @@ final class RunBook {
             violations.add(
                     Promise.PLACED_BEFORE_BEGUN,
                     run.beganNs,
-                    "token %#x begins as invocation %#x in slot %d of sandbox %#x, and was placed"
-                            + " as %#x in slot %d of %#x",
+                    "token %#x begins as invocation %#x in slot %d of sandbox %#x, but was placed"
+                            + " as invocation %#x in slot %d of sandbox %#x",
                     run.token,
                     run.invocationId,
                     run.slot,
@@ -373,7 +372,7 @@ final class RunBook {
             violations.add(
                     Promise.SOUND_RECORDS,
                     record.timeNs,
-                    "token %#x is stuck or given up and does not run",
+                    "token %#x is reported as stuck or abandoned but is not running",
                     record.a);
             return;
         }
@@ -399,10 +398,10 @@ final class RunBook {
                 violations.add(
                         Promise.RUN_ENDS_ONCE,
                         record.timeNs,
-                        "token %#x ends on %s, and %s",
+                        "token %#x ends on %s, but %s",
                         record.a,
                         processes.nameOfSource(record.source),
-                        begunTokens.contains(record.a) ? "does not run there" : "never began");
+                        begunTokens.contains(record.a) ? "does not run there" : "never started");
             }
             return;
         }
@@ -412,7 +411,7 @@ final class RunBook {
             violations.add(
                     Promise.RAN_AS_TOLD,
                     record.timeNs,
-                    "token %#x ended %s, and its caller was told %s when it was stuck",
+                    "token %#x ended %s, but its caller was told %s when it was stuck",
                     record.a,
                     outcome,
                     run.outcome);
@@ -457,7 +456,7 @@ final class RunBook {
             violations.add(
                     Promise.LIVE_WORKER,
                     record.timeNs,
-                    "%s is a new incarnation and token %#x still runs in it",
+                    "%s restarted but token %#x still runs in it",
                     processes.nameOfSource(record.source),
                     run.token);
             forgetOpen(run);

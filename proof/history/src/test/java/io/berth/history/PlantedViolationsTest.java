@@ -82,7 +82,7 @@ class PlantedViolationsTest {
                 atTheEnd(
                         Promise.CALL_ENDS,
                         "a call without an end",
-                        "call \\d+ of client, asked at \\d+, has no end",
+                        "call \\d+ of client, submitted at \\d+, has no outcome",
                         Story::call),
                 plant(
                         Promise.CALL_ENDS_ONCE,
@@ -92,7 +92,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.CALL_ENDS_ONCE,
                         "an end of what was never asked",
-                        "call \\d+ of client ends and was never asked",
+                        "call \\d+ of client ends but was never submitted",
                         s -> s.new Told().notRun()),
                 plant(
                         Promise.ENDS_IN_TIME,
@@ -106,7 +106,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.NOT_RUN_NEVER_BEGINS,
                         "NOT_RUN although it began",
-                        "ends NOT_RUN, and began under token 0x",
+                        "ends NOT_RUN, but started under token 0x",
                         s -> {
                             final Told call = s.call().placed(Story.B0, 0);
                             call.began(s.worker1, Story.B0, 0, Story.RESERVED).notRun();
@@ -115,7 +115,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.NOT_RUN_NEVER_BEGINS,
                         "it begins after NOT_RUN",
-                        "ended NOT_RUN, and begins under token 0x",
+                        "ended NOT_RUN, but starts under token 0x",
                         s ->
                                 s.call()
                                         .placed(Story.B0, 0)
@@ -139,17 +139,18 @@ class PlantedViolationsTest {
                 plant(
                         Promise.NOTHING_AFTER_END,
                         "a payload leaves after the end",
-                        "a payload leaves under token 0x\\w+ for call \\d+ of client, which has",
+                        "a payload is sent under token 0x\\w+ for call \\d+ of client, which has",
                         s -> s.call().notRun().placed(Story.B0, 0)),
                 plant(
                         Promise.QUIET,
                         "a call is open when all must be quiet",
-                        "call \\d+ of client, asked at \\d+, has no end and all must be quiet",
+                        "call \\d+ of client, submitted at \\d+, has no outcome although the"
+                                + " cluster must be idle",
                         Story::call),
                 plant(
                         Promise.SOUND_RECORDS,
                         "a call is asked twice",
-                        "call \\d+ of client is asked twice",
+                        "call \\d+ of client is submitted twice",
                         s -> s.call().asked(false).notRun()));
     }
 
@@ -158,7 +159,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.RAN_HAS_A_RUN,
                         "RAN although nothing began",
-                        "ends RAN, and its run under token 0x\\w+ never began",
+                        "ends RAN, but its run under token 0x\\w+ never started",
                         s ->
                                 s.call()
                                         .placed(Story.B0, 0)
@@ -176,7 +177,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.RAN_AS_TOLD,
                         "another outcome is told",
-                        "is told COMPLETED.* ended FAILED",
+                        "received COMPLETED.* ended FAILED",
                         s ->
                                 s.call()
                                         .placed(Story.B0, 0)
@@ -186,7 +187,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.RAN_AS_TOLD,
                         "another result is told",
-                        "is told COMPLETED, result 0x4d.*result 0x4e",
+                        "received COMPLETED, result 0x4d.*result 0x4e",
                         s -> {
                             final Told call = s.call().placed(Story.B0, 0);
                             call.began(s.worker1, Story.B0, 0, Story.RESERVED);
@@ -210,7 +211,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.AT_MOST_ONCE,
                         "a call that is not safe to repeat runs twice",
-                        "call \\d+ of client begins again, under token 0x",
+                        "call \\d+ of client starts again, under token 0x",
                         s ->
                                 s.call()
                                         .placed(Story.B0, 0)
@@ -231,7 +232,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.RUN_ENDS_ONCE,
                         "a run ends twice",
-                        "token 0x\\w+ ends on worker-1, and does not run there",
+                        "token 0x\\w+ ends on worker-1, but does not run there",
                         s ->
                                 s.call()
                                         .wholly(s.worker1, Story.B0, 0, Story.RESERVED)
@@ -239,7 +240,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.RUN_ENDS_ONCE,
                         "what never began ends",
-                        "token 0x\\w+ ends on worker-1, and never began",
+                        "token 0x\\w+ ends on worker-1, but never started",
                         s ->
                                 s.call()
                                         .placed(Story.B0, 0)
@@ -248,7 +249,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.RUN_ENDS_ONCE,
                         "a sandbox goes with a run inside",
-                        "sandbox 0xb0 stopped and token 0x\\w+ still ran in it",
+                        "sandbox 0xb0 stopped while token 0x\\w+ still ran in it",
                         s -> {
                             final Told call = s.call().placed(Story.B0, 0);
                             call.began(s.worker1, Story.B0, 0, Story.RESERVED);
@@ -317,7 +318,7 @@ class PlantedViolationsTest {
                         Promise.PLACED_BEFORE_BEGUN,
                         "a forged placement begins",
                         "token 0x7777 of invocation 0x9999 begins in slot 0 of sandbox 0xb0 on"
-                                + " worker-1, and no payload left under it",
+                                + " worker-1, but no payload was sent under that token",
                         s -> {
                             s.worker1.began(
                                     0x7777,
@@ -332,8 +333,8 @@ class PlantedViolationsTest {
                 plant(
                         Promise.PLACED_BEFORE_BEGUN,
                         "a placement begins in another slot",
-                        "begins as invocation 0x\\w+ in slot 1 of sandbox 0xb0, and was placed as"
-                                + " 0x\\w+ in slot 0",
+                        "begins as invocation 0x\\w+ in slot 1 of sandbox 0xb0, but was placed as"
+                                + " invocation 0x\\w+ in slot 0",
                         s ->
                                 s.call()
                                         .placed(Story.B0, 0)
@@ -343,7 +344,8 @@ class PlantedViolationsTest {
                 plant(
                         Promise.GRANTED_ONCE,
                         "two callers are given one token",
-                        "token 0x\\w+ is placed for call \\d+ of client .* and was for call \\d+",
+                        "token 0x\\w+ is placed for call \\d+ of client .* but was already placed"
+                                + " for call \\d+",
                         s -> {
                             final Told one = s.call().placed(Story.B0, 0);
                             final Told two = s.call();
@@ -360,7 +362,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.LIVE_SANDBOX,
                         "a run begins in a sandbox that is gone",
-                        "token 0x\\w+ begins on worker-1 in sandbox 0xb0, which is not there",
+                        "token 0x\\w+ begins on worker-1 in sandbox 0xb0, which does not exist",
                         s -> {
                             s.worker1.sandboxStopped(
                                     Story.B0, Story.RESERVED, StopReason.COMMANDED);
@@ -379,7 +381,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.LIVE_WORKER,
                         "a new incarnation goes on with a run of the one before",
-                        "worker-1 is a new incarnation and token 0x\\w+ still runs in it",
+                        "worker-1 restarted but token 0x\\w+ still runs in it",
                         s -> {
                             final Told call = s.call().placed(Story.B0, 0);
                             call.began(s.worker1, Story.B0, 0, Story.RESERVED);
@@ -389,7 +391,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.LIVE_WORKER,
                         "a process that is gone says something",
-                        "worker-1 says SANDBOX_STARTED although it is gone",
+                        "worker-1 records SANDBOX_STARTED although it is gone",
                         s -> {
                             s.drill.gone(ProcessKey.of("worker-1"));
                             s.worker1.sandboxStarted(0xB7, Story.FREE, 1);
@@ -427,12 +429,12 @@ class PlantedViolationsTest {
                 plant(
                         Promise.FUNCTION_LIMIT,
                         "a third run of a function with a reservation of two",
-                        "function 0x11: 3 runs at once up to token 0x\\w+ .*at most 2",
+                        "function 0x11: 3 concurrent runs up to token 0x\\w+ .*at most 2",
                         s -> together(s, 3, Story.RESERVED, Story.B0)),
                 plant(
                         Promise.FUNCTION_LIMIT,
                         "a run granted after the limit was lowered",
-                        "function 0x11: 2 runs at once up to token 0x\\w+ .*at most 1",
+                        "function 0x11: 2 concurrent runs up to token 0x\\w+ .*at most 1",
                         s -> {
                             final Told one = s.call().placed(Story.B0, 0);
                             one.began(s.worker1, Story.B0, 0, Story.RESERVED);
@@ -455,7 +457,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.TENANT_LIMIT,
                         "a fifth run of a tenant with a limit of four",
-                        "5 runs at once up to token 0x\\w+ .*at most 4",
+                        "5 concurrent runs up to token 0x\\w+ .*at most 4",
                         s -> {
                             s.drill.limit(
                                     LimitKind.FUNCTION,
@@ -474,7 +476,7 @@ class PlantedViolationsTest {
                 plant(
                         Promise.UNRESERVED_LIMIT,
                         "a third run of what is not reserved, two of four are",
-                        "3 runs at once up to token 0x\\w+ .*at most 2",
+                        "3 concurrent runs up to token 0x\\w+ .*at most 2",
                         s -> together(s, 3, Story.FREE, Story.B1)));
     }
 
@@ -497,17 +499,17 @@ class PlantedViolationsTest {
                 plant(
                         Promise.SOUND_RECORDS,
                         "a payload of a call that was never asked",
-                        "for call \\d+ of client, which was never asked",
+                        "for call \\d+ of client, which was never submitted",
                         s -> s.new Told().placed(Story.B0, 0)),
                 plant(
                         Promise.SOUND_RECORDS,
                         "what does not run is stuck",
-                        "token 0x3 is stuck or given up and does not run",
+                        "token 0x3 is reported as stuck or abandoned but is not running",
                         s -> s.worker1.stuck(3, RunOutcome.TIMED_OUT, 0)),
                 plant(
                         Promise.RAN_AS_TOLD,
                         "a stuck run ends otherwise than its caller was told",
-                        "token 0x\\w+ ended COMPLETED, and its caller was told TIMED_OUT",
+                        "token 0x\\w+ ended COMPLETED, but its caller was told TIMED_OUT",
                         s -> {
                             final Told call = s.call().placed(Story.B0, 0);
                             call.began(s.worker1, Story.B0, 0, Story.RESERVED);
