@@ -81,6 +81,8 @@ public record Choice(Kind kind, int a, int b) {
     }
 
     private static String noChoice(final String label) {
-        return "not a choice: '" + label + "'; one is kind.a.b, like in.0.0 or pass.0.0";
+        return "not a choice: '"
+                + label
+                + "'; the format is kind.a.b, for example in.0.0 or pass.0.0";
     }
 }

@@ -109,7 +109,7 @@ public final class Explorer {
     private void report(final int depth, final int found) {
         progress.accept(
                 String.format(
-                        "%s: depth %d, %,d new states, %,d in all, %,d choices taken, %.1f s",
+                        "%s: depth %d, %,d new states, %,d in total, %,d choices taken, %.1f s",
                         scenario.name(),
                         depth,
                         found,
@@ -259,7 +259,7 @@ public final class Explorer {
             if (!world.choices().contains(choice)) {
                 throw new IllegalArgumentException(
                         choice.label()
-                                + " is not possible here; possible are "
+                                + " is not possible here; the possible choices are "
                                 + Violation.textOf(world.choices()));
             }
             trace.accept("---- " + choice.label());
@@ -275,7 +275,7 @@ public final class Explorer {
                 return failure;
             }
         }
-        trace.accept("---- nothing more goes wrong");
+        trace.accept("---- no more faults are injected");
         return failureOf(() -> new RunOut(world).run());
     }
 

@@ -103,7 +103,7 @@ final class ObjectDigest {
                 }
             }
         } catch (final IllegalAccessException e) {
-            throw new IllegalStateException("not readable: " + value.getClass(), e);
+            throw new IllegalStateException("cannot read the fields of " + value.getClass(), e);
         }
     }
 

@@ -28,7 +28,8 @@ final class RunOut {
         deliverAll();
         while (!isAtRest()) {
             if (world.nowNs > latestNs) {
-                throw new CheckFailure("does not come to rest: " + whatIsLeft());
+                throw new CheckFailure(
+                        "the system does not become idle after the faults stop: " + whatIsLeft());
             }
             world.step();
             deliverAll();
@@ -46,7 +47,7 @@ final class RunOut {
             }
             world.take(next);
         }
-        throw new CheckFailure("messages without end at one instant");
+        throw new CheckFailure("messages are exchanged endlessly without time advancing");
     }
 
     private static Choice firstOrdinary(final List<Choice> choices) {

@@ -87,7 +87,7 @@ public final class Scenarios {
                             .depth(9),
                     Scenario.named(
                                     "clients",
-                                    "clients disconnect and may outstay their grace period")
+                                    "clients disconnect and may exceed their grace period")
                             .client(PLAIN)
                             .client(PLAIN)
                             .passes(5)

@@ -78,7 +78,7 @@ final class SmallClient extends SmallPeer implements TransferringClient {
                         spec.transfer(),
                         world.nowNs + spec.deadlineNs());
         world.checker.calls().onCall(call);
-        world.trace(name, () -> "makes " + call);
+        world.trace(name, () -> "starts " + call);
         request.reset()
                 .functionId(functionId)
                 .payloadLength(spec.transfer().payloadLength())

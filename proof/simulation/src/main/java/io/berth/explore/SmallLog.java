@@ -173,9 +173,10 @@ final class SmallLog {
         final List<Call> given = world.tampering.entry(entry);
         final List<Call> said = heart.apply(given);
         if (copy != null && !said.equals(copy.apply(given))) {
-            throw new CheckFailure("a loaded copy says something else upon " + entry);
+            throw new CheckFailure(
+                    "a loaded copy of the state machine produces different output for " + entry);
         }
-        world.trace("log", () -> entry + (answered ? "" : " (unanswered)"));
+        world.trace("log", () -> entry + (answered ? "" : " (responses lost)"));
         world.trace("heart", () -> said.toString());
         final List<Call> outputs = world.tampering.outputs(said);
         final StateView before = state;
@@ -210,7 +211,7 @@ final class SmallLog {
 
     private void onAdminResult(final Call output) {
         if (output.argument("reason") != RejectReason.NONE) {
-            throw new CheckFailure("refused: " + output);
+            throw new CheckFailure("a command was rejected: " + output);
         }
         lastAdminId = output.number("id");
     }
@@ -232,7 +233,7 @@ final class SmallLog {
                 break;
             }
             if (i == MAX_TIMERS) {
-                throw new CheckFailure("timers without end at one instant");
+                throw new CheckFailure("timers fire endlessly without time advancing");
             }
             timers.remove(timerId);
             append(commands -> commands.timerFired(0, timerId));

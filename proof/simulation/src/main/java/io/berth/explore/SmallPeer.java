@@ -65,13 +65,19 @@ abstract class SmallPeer {
 
     final void receive(final Link.Egress egress) {
         if (egress.message() == null) {
-            world.trace(name, () -> "is told of the leader of term " + egress.term());
+            world.trace(name, () -> "learns of the leader of term " + egress.term());
             link.ownerTerm = egress.term();
             onNewLeader(egress.term());
         } else {
             world.trace(
                     name,
-                    () -> "gets " + egress.number() + "@" + egress.term() + " " + egress.message());
+                    () ->
+                            "receives "
+                                    + egress.number()
+                                    + "@"
+                                    + egress.term()
+                                    + " "
+                                    + egress.message());
             onMessage(egress.bytes());
         }
     }

@@ -76,7 +76,7 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
 
     void checkCounts() {
         if (running && protocol.counts().doubleGranted != 0) {
-            throw new CheckFailure(name + " counts a double grant");
+            throw new CheckFailure(name + " detected a slot that was granted twice");
         }
     }
 

@@ -470,7 +470,7 @@ final class SmallWorld {
     private void settle() {
         for (int turn = 0; ; turn++) {
             if (turn == MAX_TURNS) {
-                throw new CheckFailure("something does not come to rest");
+                throw new CheckFailure("a client or worker never becomes idle");
             }
             boolean again = false;
             for (final SmallPeer peer : peers) {
@@ -546,7 +546,8 @@ final class SmallWorld {
             throw new CheckFailure("state: " + violation);
         }
         if (log.state().unserved() != null) {
-            throw new CheckFailure("could be served and waits: " + log.state().unserved());
+            throw new CheckFailure(
+                    "a call waits although it could be served: " + log.state().unserved());
         }
         workers.forEach(SmallWorker::checkCounts);
         checker.calls().checkNoneOverdue();

@@ -278,9 +278,9 @@ public final class Call {
             if (e.getCause() instanceof Error cause) {
                 throw cause;
             }
-            throw new IllegalStateException("failed: " + this, e.getCause());
+            throw new IllegalStateException("the method call failed: " + this, e.getCause());
         } catch (final ReflectiveOperationException e) {
-            throw new IllegalStateException("not callable: " + this, e);
+            throw new IllegalStateException("cannot call the method: " + this, e);
         }
     }
 

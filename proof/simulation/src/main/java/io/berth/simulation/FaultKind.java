@@ -10,7 +10,7 @@ public enum FaultKind {
     WORKER_CRASHES("worker crashes"),
     CLIENT_STALLS("client stalls"),
     WORKER_STALLS("worker stalls"),
-    WORKER_SUCCESSORS("successors of frozen workers"),
+    WORKER_SUCCESSORS("replacements started for frozen workers"),
     WORKER_DRAINS("graceful worker stops"),
     CLIENT_LEAVES("graceful client closes"),
     SESSIONS_BROKEN("broken sessions"),
@@ -32,7 +32,7 @@ public enum FaultKind {
     FUNCTION_CHANGES("changes in a function's CPU use"),
     METERS_LATE("CPU meters that are late"),
     METERS_STOPPED("CPU meters that stop"),
-    METERS_WRONG("CPU meters that are absurd, stuck or oscillate"),
+    METERS_WRONG("CPU meters that are absurd, stuck or oscillating"),
     REPORTS_LOST("load reports lost before reaching the Raft log"),
     OLD_PEERS("clients and workers that read schema version 2");
 

@@ -10,9 +10,9 @@ public enum LoadEvent {
     WARM_BY_LOAD("warm sandboxes chosen for their worker's lower load"),
     STARTS_WITHOUT_FREE_CORE("starts on the least loaded worker"),
     START_SLOT_WAITS("calls that lacked only a start slot"),
-    MOVING_STARTS("starts that move a function to a less loaded worker"),
-    MOVING_EVICTIONS("evictions that free capacity for such a move"),
-    MOVED_BOOKINGS("bookings ended for a better sandbox"),
+    MOVING_STARTS("sandbox starts that move a function to a less loaded worker"),
+    MOVING_EVICTIONS("evictions that free capacity for moving a function"),
+    MOVED_BOOKINGS("bookings ended to move to a better sandbox"),
     SURPLUS_BOOKINGS("bookings ended as surplus"),
     LEVEL_RAISES("raises of the feature level from 2 to 3");
 

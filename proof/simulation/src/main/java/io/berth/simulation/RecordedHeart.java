@@ -22,7 +22,7 @@ public final class RecordedHeart {
             loader.onRecord(new UnsafeBuffer(record), 0, record.length);
         }
         if (!loader.isDone()) {
-            throw new CheckFailure("a snapshot of " + records.size() + " records is not whole");
+            throw new CheckFailure("a snapshot of " + records.size() + " records is incomplete");
         }
         loaded.recorder.take();
         return loaded;
@@ -54,14 +54,14 @@ public final class RecordedHeart {
     /** Checks that the copy has the same digest over all applied entries. */
     public void compareRollingDigest(final RecordedHeart copy) {
         if (machine.rollingDigest() != copy.machine.rollingDigest()) {
-            throw new CheckFailure("a loaded copy has another rolling digest");
+            throw new CheckFailure("a loaded copy of the state has a different rolling digest");
         }
     }
 
     /** Checks that the copy has the same state. */
     public void compareStructuralDigest(final RecordedHeart copy) {
         if (machine.structuralDigest() != copy.machine.structuralDigest()) {
-            throw new CheckFailure("a loaded copy has another structural digest");
+            throw new CheckFailure("a loaded copy of the state has a different structural digest");
         }
     }
 }

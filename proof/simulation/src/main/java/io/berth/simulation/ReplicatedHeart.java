@@ -139,7 +139,7 @@ public final class ReplicatedHeart {
         final Snapshot snapshot = new Snapshot(source.snapshot(position), new ArrayList<>());
         keep(snapshot);
         second = loaded(snapshot);
-        trace.add("heart", () -> "loads a copy");
+        trace.add("heart", () -> "loads a copy of the state from a snapshot");
         compareDigests();
     }
 
@@ -179,7 +179,7 @@ public final class ReplicatedHeart {
     void goBack() {
         first = loaded(snapshots.getLast());
         second = null;
-        trace.add("heart", () -> "goes back to its last snapshot");
+        trace.add("heart", () -> "rolls back to its last snapshot");
     }
 
     /** Returns whether a snapshot of an initialised cluster exists. */
@@ -233,9 +233,9 @@ public final class ReplicatedHeart {
     private void compare(final List<Call> said, final List<Call> copySaid) {
         if (!said.equals(copySaid)) {
             throw new CheckFailure(
-                    "a loaded copy says something else: "
+                    "a loaded copy of the state machine produces different output: "
                             + copySaid
-                            + " where the first says "
+                            + ", but the original produces "
                             + said);
         }
         first.compareRollingDigest(second);

@@ -67,7 +67,8 @@ public final class SeedSweep {
             stop();
         }
         if (broken.get() != null) {
-            throw new IllegalStateException("a run broke off: " + broken.get(), broken.get());
+            throw new IllegalStateException(
+                    "a simulation run aborted: " + broken.get(), broken.get());
         }
     }
 

@@ -97,7 +97,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
         } else if (isSteady) {
             request.zone(InvokeRequest.ANY_ZONE);
         }
-        trace.add(name(), () -> call + ", to end within " + deadlineNs / MS + "ms");
+        trace.add(name(), () -> call + ", with a deadline of " + deadlineNs / MS + "ms");
         open.put(call.number, call);
         SimulatedHistory.asked(history, call, deadlineNs);
         call.callId = protocol.invoke(localNowNs(), request, call);

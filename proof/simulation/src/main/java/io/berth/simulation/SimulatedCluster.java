@@ -116,7 +116,7 @@ public final class SimulatedCluster {
         term += 1 + (term >= 0 && random.perMille(100) ? 1 : 0);
         clockOffsetNs = clockOffset;
         leaderUp = true;
-        trace.add("cluster", () -> "elected, clock off by " + clockOffset / MS + "ms");
+        trace.add("cluster", () -> "leader elected, clock off by " + clockOffset / MS + "ms");
         append(commands -> commands.newTerm(0, term, restoredEpoch, featureLevel));
         for (final SimulatedSession session : List.copyOf(sessions.values())) {
             session.lastHeardNs = time.nowNs();
@@ -384,7 +384,7 @@ public final class SimulatedCluster {
             final SimulatedSession session, final long sentTerm, final List<Call> entry) {
         if (!session.openInLog || sentTerm != term) {
             countLost(entry);
-            trace.add("cluster", () -> "lost on its way to the log: " + entry);
+            trace.add("cluster", () -> "lost before reaching the Raft log: " + entry);
         } else if (leaderUp) {
             session.lastHeardNs = time.nowNs();
             append(entry, true);
@@ -393,7 +393,7 @@ public final class SimulatedCluster {
             append(entry, false);
         } else {
             countLost(entry);
-            trace.add("cluster", () -> "lost without a leader: " + entry);
+            trace.add("cluster", () -> "lost because there is no leader: " + entry);
         }
     }
 
@@ -413,7 +413,7 @@ public final class SimulatedCluster {
 
     private void append(final List<Call> entry, final boolean answered) {
         entry.set(0, entry.get(0).with("timestampNs", timestampNs()));
-        trace.add("log", () -> (answered ? "" : "(answers lost) ") + entry);
+        trace.add("log", () -> (answered ? "" : "(responses lost) ") + entry);
         for (final Call output : heart.apply(entry)) {
             switch (output.name()) {
                 case "scheduleTimer" ->

@@ -74,7 +74,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
                     name
                             + " gets a message of version "
                             + version
-                            + ", and reads "
+                            + ", but reads only up to version "
                             + schemaVersion);
         }
     }
@@ -294,7 +294,9 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
                 life,
                 () -> {
                     if (session == of) {
-                        trace.add(name, () -> "gets " + egressNumber + "@" + term + " " + message);
+                        trace.add(
+                                name,
+                                () -> "receives " + egressNumber + "@" + term + " " + message);
                         checkReadable(bytes);
                         onMessage(message, bytes);
                     }

@@ -118,9 +118,9 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
                     worker.name()
                             + " has "
                             + sandboxes.size()
-                            + " sandboxes of "
+                            + " sandboxes that use "
                             + usedMb
-                            + " MB and room for "
+                            + " MB, but has capacity only for "
                             + worker.shape());
         }
     }

@@ -85,11 +85,11 @@ public final class Simulation {
         until(
                 () -> world.checker.missing() == null,
                 world.time.nowNs() + QUIET_NS,
-                "what is provisioned");
+                "the provisioned sandboxes to start");
         until(
                 () -> world.checker.loadError() == null,
                 world.time.nowNs() + QUIET_NS / 4,
-                "the load to be right");
+                "the load estimates to be correct");
         world.checker.calls().checkNoneOverdue();
         if (!world.checker.wasRestored()) {
             world.checker.calls().checkAgainstLog();
@@ -109,7 +109,7 @@ public final class Simulation {
         for (final SimulatedClient client : world.clients) {
             client.start();
         }
-        until(world.operator::isInitialised, START_NS, "the cell to be initialised");
+        until(world.operator::isInitialised, START_NS, "the cluster to be initialised");
     }
 
     /** Returns the simulated world, for scripted tests. */
@@ -121,7 +121,7 @@ public final class Simulation {
     void until(final BooleanSupplier condition, final long latestNs, final String what) {
         while (!condition.getAsBoolean()) {
             if (!world.time.step() || world.time.nowNs() > latestNs) {
-                throw new CheckFailure("waited in vain for " + what + stillOpen());
+                throw new CheckFailure("timed out waiting for " + what + stillOpen());
             }
         }
     }
@@ -136,7 +136,7 @@ public final class Simulation {
     /** Stops faults and new calls, and restarts crashed processes. */
     private void quieten() {
         plan.stop();
-        world.trace.add("world", () -> "---- quiet from here on ----");
+        world.trace.add("world", () -> "---- no more calls or faults from here on ----");
         world.cluster.becomeReliable();
         quietNs = world.time.nowNs();
         for (final SimulatedWorker worker : world.workers) {

@@ -111,7 +111,7 @@ public final class SimulationFailure extends RuntimeException {
                 + (settings.bookings() ? " -Dberth.bookings=true" : "")
                 + ", or with: "
                 + settings.commandLine()
-                + "\nwhat happened last:\n  "
+                + "\nlast events:\n  "
                 + String.join("\n  ", tail);
     }
 }

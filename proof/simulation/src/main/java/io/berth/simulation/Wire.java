@@ -87,8 +87,7 @@ public final class Wire {
         ingress.onMessage(0, sessionId, 0, message, 0, length);
         final List<Call> entry = decoded.take();
         if (entry.isEmpty() || events.problem != null) {
-            throw new CheckFailure(
-                    "a message that its sender encoded does not decode: " + events.problem);
+            throw new CheckFailure("an encoded message cannot be decoded: " + events.problem);
         }
         return entry;
     }
@@ -113,13 +112,14 @@ public final class Wire {
         asTold(message, version).applyTo(publisher);
         final byte[] encoded = egress.messages.get(sessionId);
         if (encoded == null || events.problem != null) {
-            throw new CheckFailure("not encoded: " + message + ", " + events.problem);
+            throw new CheckFailure(
+                    "a message could not be encoded: " + message + ", " + events.problem);
         }
         if (numberOf(encoded) != number) {
             throw new CheckFailure(
-                    "numbered "
+                    "a message has number "
                             + numberOf(encoded)
-                            + " and not "
+                            + " instead of "
                             + number
                             + " in its session: "
                             + message);
@@ -166,7 +166,7 @@ public final class Wire {
         final long malformed = protocol.malformed();
         protocol.onBalancerMessage(nowNs, checked(message), 0);
         if (protocol.malformed() != malformed) {
-            throw new CheckFailure("a client can't read what the leader encoded");
+            throw new CheckFailure("a client cannot decode the leader's message");
         }
     }
 
@@ -175,7 +175,7 @@ public final class Wire {
         final long malformed = protocol.counts().malformed;
         protocol.onBalancerMessage(nowNs, checked(message), 0);
         if (protocol.counts().malformed != malformed) {
-            throw new CheckFailure("a worker can't read what the leader encoded");
+            throw new CheckFailure("a worker cannot decode the leader's message");
         }
     }
 
@@ -184,7 +184,7 @@ public final class Wire {
         final int code = structure.check(buffer, 0, message.length);
         if (code != StructureCheck.OK) {
             throw new CheckFailure(
-                    "the leader encoded what is not sound: " + StructureCheck.describe(code));
+                    "the leader encoded a malformed message: " + StructureCheck.describe(code));
         }
         return buffer;
     }
@@ -267,7 +267,7 @@ public final class Wire {
 
         @Override
         public void onOversizedEgress(final int length) {
-            problem = "an answer of " + length + " bytes";
+            problem = "a response of " + length + " bytes";
         }
 
         @Override

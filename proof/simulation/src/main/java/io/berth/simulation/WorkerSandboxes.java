@@ -101,11 +101,14 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
         final Sandbox sandbox = sandboxes.get(sandboxId);
         if (sandbox == null) {
             throw new CheckFailure(
-                    worker.name() + " stops sandbox " + sandboxId + " that is not there");
+                    worker.name() + " stops sandbox " + sandboxId + ", which does not exist");
         }
         if (!sandbox.runs().isEmpty()) {
             throw new CheckFailure(
-                    worker.name() + " stops sandbox " + sandboxId + " that runs something");
+                    worker.name()
+                            + " stops sandbox "
+                            + sandboxId
+                            + ", which is still running a call");
         }
         sandbox.ready = false;
         sandbox.gone = true;
@@ -118,11 +121,14 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
         final Sandbox sandbox = sandboxes.get(sandboxId);
         if (sandbox == null || !sandbox.ready) {
             throw new CheckFailure(
-                    worker.name() + " runs in sandbox " + sandboxId + " that is not ready");
+                    worker.name()
+                            + " starts a run in sandbox "
+                            + sandboxId
+                            + ", which is not ready");
         }
         if (sandbox.retired) {
             throw new CheckFailure(
-                    worker.name() + " runs in sandbox " + sandboxId + " that has retired");
+                    worker.name() + " starts a run in sandbox " + sandboxId + " that has retired");
         }
         final int slot = run.sandboxSlot();
         if (sandbox.slots[slot] != null) {
@@ -136,7 +142,7 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
         final DirectBuffer payload =
                 new UnsafeBuffer(input.payload(), input.payloadOffset(), input.payloadLength());
         if (run.bodyLength() == 0 && !CallBytes.areOf(payload.getLong(0), payload)) {
-            throw new CheckFailure(worker.name() + " runs a payload that is not whole");
+            throw new CheckFailure(worker.name() + " runs an incomplete payload");
         }
         sandbox.slots[slot] =
                 new SandboxRun(

@@ -16,28 +16,29 @@ class OperatorPromisesTest {
 
     @Test
     void shouldFindAFunctionThatIsNotSwitchedOff() {
-        assertFoundByTwin(ContractTampering::switchingNothingOff, "switched off");
+        assertFoundByTwin(ContractTampering::switchingNothingOff, "its function is disabled");
     }
 
     @Test
     void shouldFindStartsAboveTheRate() {
-        assertFoundByTwin(ContractTampering::startingWithoutRate, "start above the scale-up rate");
+        assertFoundByTwin(
+                ContractTampering::startingWithoutRate, "start exceeds the scale-up rate");
     }
 
     @Test
     void shouldFindStartsAheadAboveTheirRate() {
         assertFoundByTwin(
-                ContractTampering::startingAheadWithoutRate, "start ahead above its rate");
+                ContractTampering::startingAheadWithoutRate, "start exceeds the provisioning rate");
     }
 
     @Test
     void shouldFindTooManyStartsOnAWorker() {
-        assertFoundByTwin(ContractTampering::startingAllAtOnce, "start where it does not fit");
+        assertFoundByTwin(ContractTampering::startingAllAtOnce, "starts where it does not fit");
     }
 
     @Test
     void shouldFindAStartOnAWorkerWithoutTheLabels() {
-        assertFoundByTwin(ContractTampering::labellingEveryWorker, "start without the labels");
+        assertFoundByTwin(ContractTampering::labellingEveryWorker, "without the required labels");
     }
 
     @Test
@@ -57,7 +58,7 @@ class OperatorPromisesTest {
 
     @Test
     void shouldFindASandboxThatOutlivesTheDeadlineOfADrain() {
-        assertFoundByTwin(ContractTampering::drainingForEver, "missing are .*stop ");
+        assertFoundByTwin(ContractTampering::drainingForEver, "model: missing .*stop ");
     }
 
     @Test
@@ -67,7 +68,7 @@ class OperatorPromisesTest {
 
     @Test
     void shouldFindThatNothingIsStartedAhead() {
-        assertFound(ContractTampering::provisioningNothing, "what is provisioned");
+        assertFound(ContractTampering::provisioningNothing, "the provisioned sandboxes to start");
     }
 
     @Test

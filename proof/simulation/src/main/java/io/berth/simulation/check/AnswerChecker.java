@@ -90,20 +90,20 @@ final class AnswerChecker {
     private void checkOpen(final OpenInvocation one, final StateView state) {
         if (one.state() == InvocationState.QUEUED && one.deadlineNs() <= state.clusterTimeNs()) {
             throw new CheckFailure(
-                    "waits past its deadline, or without one, at "
+                    "a call waits past its deadline, or has no deadline, at "
                             + state.clusterTimeNs()
                             + ": "
                             + one);
         }
         if (one.isQueued() && one.clientId() == 0) {
-            throw new CheckFailure("waits though nobody wants it: " + one);
+            throw new CheckFailure("a call waits though no client wants it: " + one);
         }
         if (one.state() == InvocationState.PLACED && !state.held().containsKey(one.token())) {
-            throw new CheckFailure("placed without a slot: " + one);
+            throw new CheckFailure("a call is placed but holds no slot: " + one);
         }
         final Answers known = one.clientId() == 0 ? null : answersTo(one.request());
         if (known != null && known.end != null) {
-            throw new CheckFailure("open after it " + known.endText + ": " + one);
+            throw new CheckFailure("a call is still open after it " + known.endText + ": " + one);
         }
     }
 
@@ -154,14 +154,15 @@ final class AnswerChecker {
         checkInvocation(known, output);
         final long token = output.number("token");
         if (token < known.token) {
-            throw new CheckFailure("an older placement after token " + known.token + ": " + output);
+            throw new CheckFailure(
+                    "an older placement was sent after token " + known.token + ": " + output);
         }
         // The worker's load may change between responses and is not part of the placement.
         final Call placement =
                 essenceOf(output).with("cpuShare", 0).with("availableCpu", 0).with("cpuDemand", 0L);
         if (token == known.token && !placement.equals(known.placement)) {
             throw new CheckFailure(
-                    "another placement with the same token: "
+                    "two different placements have the same token: "
                             + known.placement
                             + " and "
                             + placement);
@@ -191,7 +192,8 @@ final class AnswerChecker {
     private void onEnded(final Call output) {
         final InvocationState end = output.argument("end");
         if (OF_WORKERS.contains(end) && answersTo(RequestKey.of(output)).end == null) {
-            throw new CheckFailure("told without an event of its worker: " + output);
+            throw new CheckFailure(
+                    "an outcome was sent to the client without an event of its worker: " + output);
         }
         end(RequestKey.of(output), output.number("invocationId"), end, end.name());
     }
@@ -203,11 +205,12 @@ final class AnswerChecker {
         final Answers known = answersTo(request);
         final Call over = essenceOf(output);
         if (known.over != null && !known.over.equals(over)) {
-            throw new CheckFailure("a booking was over as " + known.over + " and then " + over);
+            throw new CheckFailure(
+                    "a booking was reported as ended with " + known.over + " and then " + over);
         }
         known.over = over;
         if ((end == InvocationState.LOST) != (output.number("lastRun") < 0)) {
-            throw new CheckFailure("a booking is over without its last run: " + output);
+            throw new CheckFailure("a booking ended without reporting its last run: " + output);
         }
         end(request, output.number("invocationId"), end, end.name());
     }
@@ -238,7 +241,11 @@ final class AnswerChecker {
 
     private static void checkStillOpen(final Answers known, final Call output) {
         if (known.end != null) {
-            throw new CheckFailure("answered after it " + known.endText + ": " + output);
+            throw new CheckFailure(
+                    "a request received another response after it "
+                            + known.endText
+                            + ": "
+                            + output);
         }
     }
 
@@ -246,7 +253,7 @@ final class AnswerChecker {
         final long invocationId = output.number("invocationId");
         if (known.invocationId != 0 && known.invocationId != invocationId) {
             throw new CheckFailure(
-                    "another invocation for the same request than "
+                    "a request has a second invocation besides "
                             + known.invocationId
                             + ": "
                             + output);

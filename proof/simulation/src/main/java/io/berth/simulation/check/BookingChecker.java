@@ -46,7 +46,7 @@ final class BookingChecker {
             final long lastRun = over.number("lastRun");
             if (lastRun >= 0 && lastRun != workerEvents.lastRun(over.number("token"))) {
                 throw new CheckFailure(
-                        "another run was the last, "
+                        "the booking's last run is reported wrongly, expected "
                                 + workerEvents.lastRun(over.number("token"))
                                 + ": "
                                 + over);
@@ -95,7 +95,7 @@ final class BookingChecker {
                     && wouldBeServed(one)) {
                 throw new CheckFailure(
                         run
-                                + " begins beside one that has waited for long and has no slot: "
+                                + " begins while another call has waited for long without a slot: "
                                 + one);
             }
         }

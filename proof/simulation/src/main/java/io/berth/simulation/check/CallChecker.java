@@ -65,7 +65,7 @@ public final class CallChecker {
         call.begins++;
         if (call.begins > 1 && !call.safeToRepeat) {
             throw new CheckFailure(
-                    call + " begins " + call.begins + " times and is not safe to repeat");
+                    call + " begins " + call.begins + " times but is not safe to repeat");
         }
         if (call.end == ClientEnd.NOT_RUN) {
             throw new CheckFailure(
@@ -76,7 +76,7 @@ public final class CallChecker {
     public SimulatedCall find(final long number) {
         final SimulatedCall call = calls.get(number);
         if (call == null) {
-            throw new CheckFailure("a payload of no call: " + number);
+            throw new CheckFailure("a payload belongs to no known call: " + number);
         }
         return call;
     }
@@ -123,13 +123,13 @@ public final class CallChecker {
 
     private static void checkTrue(final SimulatedCall call, final CallOutcome outcome) {
         if (call.end == null || call.reason == null) {
-            throw new CheckFailure(call + " ends without an end or a reason");
+            throw new CheckFailure(call + " ends without an outcome or a reason");
         }
         if (call.end == ClientEnd.NOT_RUN && call.begins > 0) {
-            throw new CheckFailure(call + " was told NOT_RUN " + call.reason + " and has begun");
+            throw new CheckFailure(call + " was told NOT_RUN " + call.reason + " but has started");
         }
         if (call.end == ClientEnd.RAN && call.begins == 0) {
-            throw new CheckFailure(call + " was told RAN and never began");
+            throw new CheckFailure(call + " was told RAN but never started");
         }
         if (call.end == ClientEnd.RAN && call.reason == EndReason.NONE) {
             final DirectBuffer result = call.resultOf(outcome);
@@ -137,7 +137,7 @@ public final class CallChecker {
                     result.capacity() == call.transfer.resultLength()
                             && CallBytes.areOf(call.number, result);
             if (!own) {
-                throw new CheckFailure(call + " was given a result that is not its own");
+                throw new CheckFailure(call + " received a result that is not its own");
             }
         }
     }

@@ -59,7 +59,7 @@ public final class CellChecker {
                         worker.name()
                                 + " still runs token "
                                 + run.token
-                                + " whose slot was let go");
+                                + ", whose slot was released");
             }
         }
     }

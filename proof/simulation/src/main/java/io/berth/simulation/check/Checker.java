@@ -184,7 +184,7 @@ public final class Checker implements EntryObserver {
         checkForgotten(step);
         checkWhatRuns();
         if (view.unserved() != null) {
-            throw new CheckFailure("could be served and waits: " + view.unserved());
+            throw new CheckFailure("a call waits although it could be served: " + view.unserved());
         }
     }
 
@@ -216,7 +216,10 @@ public final class Checker implements EntryObserver {
         if (process.sandboxes().holds(sandbox.sandboxId())
                 || process.protocol().lastCommandApplied() < command) {
             throw new CheckFailure(
-                    "forgotten, and " + process.name() + " has it or is to start it: " + sandbox);
+                    "the state machine forgot a sandbox although "
+                            + process.name()
+                            + " has it or must still start it: "
+                            + sandbox);
         }
     }
 
@@ -242,7 +245,10 @@ public final class Checker implements EntryObserver {
                         && !worker.protocol().isDraining();
         if (sameLife && !worker.sandboxes().isReady(placed.number("sandboxId"))) {
             throw new CheckFailure(
-                    "placed in a sandbox that " + worker.name() + " does not have: " + placed);
+                    "a call was placed in a sandbox that "
+                            + worker.name()
+                            + " does not have: "
+                            + placed);
         }
     }
 
@@ -255,7 +261,10 @@ public final class Checker implements EntryObserver {
         final int version = limits.function(sandbox.functionId()).version();
         if (sandbox.functionVersion() != version) {
             throw new CheckFailure(
-                    "placed in a sandbox of another version than " + version + ": " + sandbox);
+                    "a call was placed in a sandbox of another version than "
+                            + version
+                            + ": "
+                            + sandbox);
         }
     }
 
@@ -279,7 +288,7 @@ public final class Checker implements EntryObserver {
                     worker.name()
                             + " begins "
                             + run
-                            + " though its payload is not whole or its placement is forged");
+                            + " although its payload is incomplete or its placement is forged");
         }
         cell.workerEvents.onBegin(worker, run);
         refusals.onBegin(worker, run);
@@ -294,7 +303,7 @@ public final class Checker implements EntryObserver {
         final boolean isAlias = parts.length > 1 && Qualifier.isAlias(parts[1]);
         final String runs = (isAlias ? function.base : function).settings().name();
         if (!runs.equals(Qualifier.versionIn(named) > 0 ? named : parts[0])) {
-            throw new CheckFailure("a call of " + named + " runs " + runs);
+            throw new CheckFailure("a call of " + named + " runs the wrong function, " + runs);
         }
     }
 
@@ -319,11 +328,12 @@ public final class Checker implements EntryObserver {
         final SandboxRun overdue = worker.sandboxes().overdue(VirtualTime.SECOND);
         if (overdue != null) {
             throw new CheckFailure(
-                    worker.name() + " lets token " + overdue.token + " run past its time limit");
+                    worker.name() + " lets token " + overdue.token + " run past its timeout");
         }
         final long doubleGranted = worker.protocol().counts().doubleGranted;
         if (doubleGranted != 0) {
-            throw new CheckFailure(worker.name() + " counts " + doubleGranted + " double grants");
+            throw new CheckFailure(
+                    worker.name() + " counts " + doubleGranted + " double grants of a slot");
         }
     }
 

@@ -56,7 +56,8 @@ final class CommandChecker {
         final String text = textOf(command);
         final String before = stream.commands.putIfAbsent(number, text);
         if (before != null && !before.equals(text) && !command.name().equals("stopSandbox")) {
-            throw new CheckFailure("command " + number + " was " + before + " and is " + command);
+            throw new CheckFailure(
+                    "command " + number + " was " + before + " but is now " + command);
         }
         stream.newestCommand = Math.max(stream.newestCommand, number);
     }

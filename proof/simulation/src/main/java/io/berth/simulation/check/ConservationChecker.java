@@ -36,7 +36,7 @@ public final class ConservationChecker {
                     && asked.add(one.functionId())
                     && couldRun(one, step)) {
                 throw new CheckFailure(
-                        "waits though a sandbox is idle and all limits leave a slot: " + one);
+                        "a call waits though a sandbox is idle and no limit is reached: " + one);
             }
         }
     }

@@ -161,7 +161,7 @@ final class DescriptionChecker {
         for (final InvocationDescription one : shown) {
             final OpenInvocation before = step.before().open().get(one.invocationId());
             final OpenInvocation after = step.after().open().get(one.invocationId());
-            check(before != null || after != null, one, "not open");
+            check(before != null || after != null, one, "no such open invocation");
             final boolean same =
                     (before != null && isSame(before, one))
                             || (after != null && isSame(after, one));
@@ -173,7 +173,7 @@ final class DescriptionChecker {
             check(
                     !isOpen || page.argument("reason") == RejectReason.NONE && shown.size() == 1,
                     page,
-                    "it is open");
+                    "an open invocation");
         }
     }
 
@@ -208,7 +208,7 @@ final class DescriptionChecker {
 
     static void check(final boolean right, final Object shown, final Object there) {
         if (!right) {
-            throw new CheckFailure("shows what is not so: " + shown + ", there is " + there);
+            throw new CheckFailure("a query returned wrong data: " + shown + ", expected " + there);
         }
     }
 }

@@ -86,7 +86,7 @@ final class FairnessChecker {
             throw new CheckFailure(
                     "unfair: "
                             + (span.most - span.least)
-                            + " MB by weight, of "
+                            + " MB of weighted difference, above the limit of "
                             + bound
                             + ", between "
                             + one

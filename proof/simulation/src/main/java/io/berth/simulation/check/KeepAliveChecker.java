@@ -60,7 +60,7 @@ final class KeepAliveChecker {
                         + endedByTimeout(function, step);
         if (left < function.provisioned() && !isNamedByEvents(sandbox, step)) {
             throw new CheckFailure(
-                    "stopped although "
+                    "a sandbox was stopped although "
                             + function.provisioned()
                             + " sandboxes of "
                             + function.settings().name()
@@ -141,9 +141,9 @@ final class KeepAliveChecker {
                             + allocated
                             + " of "
                             + function.provisioned()
-                            + " provisioned sandboxes and "
+                            + " provisioned sandboxes although "
                             + worker.name()
-                            + " has room";
+                            + " has capacity";
                 }
             }
         }

@@ -226,7 +226,7 @@ public final class KnownFleet {
                         + drained.get(worker.name())
                         + ", evacuated "
                         + evacuated
-                        + ", said so "
+                        + ", reported draining "
                         + saidDraining.contains(worker.incarnation());
     }
 }

@@ -145,7 +145,7 @@ public final class KnownLimits {
                                 answer.argument("secondVersion"),
                                 answer.argument("secondWeight"));
         if (!Objects.equals(wanted, told)) {
-            throw new CheckFailure(name + " leads to " + told + " and not to " + wanted);
+            throw new CheckFailure(name + " resolves to " + told + " instead of " + wanted);
         }
         if (told != null) {
             learnId(base.versions.get(told.version()), answer.number("functionId"));
@@ -197,7 +197,7 @@ public final class KnownLimits {
         ids.put(keyOf(settings.tenant(), settings.name()), id);
         final long reserved = reserved(settings.tenant());
         if (reserved > reservedBefore && unreserved(settings.tenant()) < policy.unreservedFloor()) {
-            throw new CheckFailure("reserves more than the tenant may: " + command);
+            throw new CheckFailure("a reservation exceeds the tenant's limit: " + command);
         }
     }
 
@@ -219,7 +219,7 @@ public final class KnownLimits {
         final Function function = functions.get(functionId);
         if (function == null) {
             throw new CheckFailure(
-                    "something is held for function " + functionId + " that nobody created");
+                    "the state refers to function " + functionId + ", which was never created");
         }
         return function;
     }

@@ -114,7 +114,9 @@ final class KnownVersions {
 
     private void delete(final int number) {
         if (routes.values().stream().anyMatch(route -> route.names(number))) {
-            throw new CheckFailure("deleted under an alias: " + get(number).settings().name());
+            throw new CheckFailure(
+                    "a version was deleted while an alias points to it: "
+                            + get(number).settings().name());
         }
         versions.remove(number).delete();
     }

@@ -65,7 +65,8 @@ public final class LoadChecker {
         if (level < LoadRules.LEVEL || pulse.wrapAndApplyHeader(message, 0, header).cores() == 0) {
             throw new CheckFailure(
                     worker.name()
-                            + " sends a pulse of version 3 without load, or at level "
+                            + " sends a version 3 pulse that has no load report, or at"
+                            + " feature level "
                             + level);
         }
         final Report report =
@@ -128,7 +129,10 @@ public final class LoadChecker {
                         && !faulty.contains(other.workerId())
                         && !faultyBefore.contains(other.workerId())) {
                     throw new CheckFailure(
-                            "start on a faulty worker beside " + other.name() + ": " + start);
+                            "a sandbox starts on a faulty worker instead of on "
+                                    + other.name()
+                                    + ": "
+                                    + start);
                 }
             }
         }
@@ -183,7 +187,7 @@ public final class LoadChecker {
                         < limits.tenant(tenant).concurrencyLimit()) {
             throw new CheckFailure(
                     function.settings().name()
-                            + " waits for CPU though nothing has ended for "
+                            + " waits for CPU although no call has ended for "
                             + stalledNs / MS
                             + " ms");
         }
@@ -196,7 +200,7 @@ public final class LoadChecker {
             if (known.isActive()
                     && (cpu.calls() + cpu.bookings() + cpu.starts() != 0
                             || !isAsMetered(known, cpu))) {
-                return known.name() + " is idle, and taken for " + cpu;
+                return known.name() + " is idle, but its estimated load is " + cpu;
             }
         }
         return null;

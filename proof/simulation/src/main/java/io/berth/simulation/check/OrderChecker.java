@@ -145,7 +145,7 @@ public final class OrderChecker {
                     && !isBehindReturned(other, place, step)
                     && couldHaveRun(rival, function, tenant, step)) {
                 throw new CheckFailure(
-                        "took the last slot of "
+                        "a call took the last slot of "
                                 + tenant
                                 + " before its turn: "
                                 + granted

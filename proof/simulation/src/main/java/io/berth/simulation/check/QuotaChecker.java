@@ -41,7 +41,7 @@ final class QuotaChecker {
                         .sum();
         if (quotaMb > 0 && usedMb > quotaMb) {
             throw new CheckFailure(
-                    "a start takes "
+                    "a sandbox start takes tenant "
                             + tenant
                             + " to "
                             + usedMb

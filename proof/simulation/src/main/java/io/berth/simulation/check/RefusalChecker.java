@@ -32,7 +32,7 @@ final class RefusalChecker {
         if (refusal.lastRun() != lastRun || refusal.sequence() <= lastRun) {
             throw new CheckFailure(
                     worker.name()
-                            + " refuses untruly, as run "
+                            + " sends a false refusal, because run "
                             + lastRun
                             + " began last: "
                             + refusal);

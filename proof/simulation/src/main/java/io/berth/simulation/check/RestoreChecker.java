@@ -82,10 +82,11 @@ final class RestoreChecker {
 
     private void checkIssued(final Call output, final String id) {
         if (!raised) {
-            throw new CheckFailure("said before the epoch was raised: " + output);
+            throw new CheckFailure(
+                    "a message was sent before the cluster epoch was raised: " + output);
         }
         if (output.number(id) >>> EPOCH_SHIFT != epoch) {
-            throw new CheckFailure("of another epoch than " + epoch + ": " + output);
+            throw new CheckFailure("an ID is not from cluster epoch " + epoch + ": " + output);
         }
     }
 
@@ -96,7 +97,7 @@ final class RestoreChecker {
         final Long before = tokens.put(token, placed.number("invocationId"));
         final boolean isAnothers = before != null && before != placed.number("invocationId");
         if (isAnothers || formerTokens.contains(token)) {
-            throw new CheckFailure("the token recurs: " + placed);
+            throw new CheckFailure("a token was issued twice: " + placed);
         }
     }
 
@@ -114,7 +115,8 @@ final class RestoreChecker {
                             worker.name()
                                     + " still runs token "
                                     + run.token
-                                    + " of a former life where workers are let in");
+                                    + " from before the restore, although workers are"
+                                    + " admitted again");
                 }
             }
         }
@@ -127,7 +129,9 @@ final class RestoreChecker {
             if (!formerTokens.contains(run.token)
                     || worker.protocol().state() == RegistrationState.CLEARING) {
                 throw new CheckFailure(
-                        worker.name() + " is of a former life and begins token " + run.token);
+                        worker.name()
+                                + " dates from before the restore but begins token "
+                                + run.token);
             }
             return;
         }

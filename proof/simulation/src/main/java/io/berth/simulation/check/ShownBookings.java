@@ -86,7 +86,7 @@ final class ShownBookings {
                             && toldNs != null
                             && step.nowNs() - toldNs < 3 * VirtualTime.SECOND,
                     one,
-                    "no such word of late");
+                    "a recent report of these held calls");
         }
     }
 

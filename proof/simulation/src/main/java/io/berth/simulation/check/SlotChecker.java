@@ -131,10 +131,11 @@ final class SlotChecker {
         if (slot.state() == SandboxState.STUCK
                 && !isStuck
                 && !stuckSandboxes.contains(slot.sandboxId())) {
-            throw new CheckFailure("stuck without an event of its worker: " + slot);
+            throw new CheckFailure(
+                    "a slot was marked stuck without an event of its worker: " + slot);
         }
         if (slot.invocationId() == 0 && slot.state() != SandboxState.LOST && !isStuck) {
-            throw new CheckFailure("ended without an event of its worker: " + slot);
+            throw new CheckFailure("a run ended without an event of its worker: " + slot);
         }
     }
 
@@ -144,23 +145,24 @@ final class SlotChecker {
             final Long other =
                     holders.put(new Place(slot.sandboxId(), slot.sandboxSlot()), slot.token());
             if (other != null) {
-                throw new CheckFailure("two holders of one slot: " + slot + " and token " + other);
+                throw new CheckFailure("a slot has two holders: " + slot + " and token " + other);
             }
         }
     }
 
     private void checkGrant(final HeldSlot slot, final StateView state) {
         if (slot.token() <= newestToken) {
-            throw new CheckFailure("token not above " + newestToken + ": " + slot);
+            throw new CheckFailure("a new token is not greater than " + newestToken + ": " + slot);
         }
         final LiveWorker worker = state.workers().get(slot.workerId());
         final LiveWorker before = workersBefore.get(slot.workerId());
         if ((worker == null || !worker.isActive()) && (before == null || !before.isActive())) {
-            throw new CheckFailure("placed on a worker that is not there: " + slot + ", " + worker);
+            throw new CheckFailure(
+                    "a call was placed on a worker that is not active: " + slot + ", " + worker);
         }
         if (!fleet.mayTakeNew(worker)) {
             throw new CheckFailure(
-                    "placed on a worker that drains: "
+                    "a call was placed on a worker that drains: "
                             + slot
                             + ", worker "
                             + fleet.describe(worker));
@@ -168,9 +170,9 @@ final class SlotChecker {
         final KnownLimits.Function function = limits.function(slot.functionId());
         if (!fleet.carries(worker, function.settings().labels())) {
             throw new CheckFailure(
-                    "placed on "
+                    "a call was placed on "
                             + worker.name()
-                            + ", which does not carry "
+                            + ", which lacks the labels "
                             + function.settings().labels()
                             + ": "
                             + slot);
@@ -217,10 +219,12 @@ final class SlotChecker {
                         && entry.get(0).name().equals("beginWorkerReport")
                         && workerEvents.wasSaid(slot.incarnation(), slot.token());
         if (isToldByReport) {
-            throw new CheckFailure("lost by a report although its worker has told: " + slot);
+            throw new CheckFailure(
+                    "a report marked a run as lost although its worker sent an event for it: "
+                            + slot);
         }
         if (!right && !cannotRun(slot, state)) {
-            throw new CheckFailure("let go without an event of its worker: " + slot);
+            throw new CheckFailure("a slot was released without an event of its worker: " + slot);
         }
     }
 
@@ -259,7 +263,7 @@ final class SlotChecker {
                             + " begins token "
                             + run.token
                             + " that does not hold its slot: "
-                            + (wasLost(run.token) ? "its worker was given up, " : "")
+                            + (wasLost(run.token) ? "its worker was declared dead, " : "")
                             + slot);
         }
     }
@@ -294,7 +298,7 @@ final class SlotChecker {
                             && slot.invocationId() != output.number("invocationId"))
                     || slot.functionId() != output.number("functionId")) {
                 throw new CheckFailure(
-                        "a placement that holds no slot: " + output + ", held is " + slot);
+                        "a placement that holds no slot: " + output + ", the held slot is " + slot);
             }
         }
     }

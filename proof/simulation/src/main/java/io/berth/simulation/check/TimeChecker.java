@@ -65,11 +65,12 @@ final class TimeChecker {
         final long timerId = schedule.number("timerId");
         final long atNs = step.nowNs() + schedule.number("delayNs");
         if (timerId <= newestTimer) {
-            throw new CheckFailure("timer not above " + newestTimer + ": " + schedule);
+            throw new CheckFailure(
+                    "a new timer ID is not greater than " + newestTimer + ": " + schedule);
         }
         if (isArmed && atNs > dueNs - REARM_NS) {
             throw new CheckFailure(
-                    "a timer is armed anew that is not earlier than at " + dueNs + ": " + schedule);
+                    "a timer is rearmed, but not for earlier than " + dueNs + ": " + schedule);
         }
         newestTimer = timerId;
         isArmed = true;

@@ -84,7 +84,7 @@ final class WorkerEventChecker {
         }
         final WorkerEventKind said = settled.get(new TokenKey(worker.incarnation(), run.token));
         if (said != null) {
-            throw new CheckFailure(worker.name() + " begins " + run + " after it said " + said);
+            throw new CheckFailure(worker.name() + " begins " + run + " after it reported " + said);
         }
     }
 
@@ -139,7 +139,10 @@ final class WorkerEventChecker {
             }
             case BOOKING_RUNS -> {
                 if (lastRun(token) == 0 && !receiving.contains(token)) {
-                    throw new CheckFailure(worker.name() + " says that it runs: token " + token);
+                    throw new CheckFailure(
+                            worker.name()
+                                    + " reports a running booking that has no run: token "
+                                    + token);
                 }
             }
             case REFUSED, REVOKED -> onNotBegun(worker, kind, token);
@@ -155,26 +158,33 @@ final class WorkerEventChecker {
         if (event.lastRun < 1 || event.lastRun != lastRun(event.token)) {
             throw new CheckFailure(
                     worker.name()
-                            + " says that run "
+                            + " reports that run "
                             + event.lastRun
-                            + " was the last, and it was "
+                            + " was the last, but the last was "
                             + begun.get(event.token));
         }
         if (isRunning(event.token)) {
             throw new CheckFailure(
-                    worker.name() + " says its last word while it runs: " + begun.get(event.token));
+                    worker.name()
+                            + " reports the end of a booking that is still running: "
+                            + begun.get(event.token));
         }
     }
 
     private void onEnd(final RunningWorker worker, final WorkerEventKind kind, final long token) {
         if (!begun.containsKey(token)) {
             throw new CheckFailure(
-                    worker.name() + " says " + kind + " of token " + token + " that never began");
+                    worker.name()
+                            + " reports "
+                            + kind
+                            + " of token "
+                            + token
+                            + " that never began");
         }
         final WorkerEventKind before = settled.put(new TokenKey(worker.incarnation(), token), kind);
         if (before != null) {
             throw new CheckFailure(
-                    worker.name() + " says " + kind + " of token " + token + " after " + before);
+                    worker.name() + " reports " + kind + " of token " + token + " after " + before);
         }
     }
 
@@ -185,7 +195,7 @@ final class WorkerEventChecker {
                 settled.putIfAbsent(new TokenKey(worker.incarnation(), token), kind);
         if (before == null && begun.containsKey(token)) {
             throw new CheckFailure(
-                    worker.name() + " says " + kind + " of token " + token + " that has begun");
+                    worker.name() + " reports " + kind + " of token " + token + " that has begun");
         }
     }
 }

@@ -21,7 +21,10 @@ public final class EndsTable {
         final List<String> columns = Arrays.stream(LoggedEnd.values()).map(Enum::name).toList();
         if (!table.rows().equals(rows) || !table.columns().equals(columns)) {
             throw new IllegalArgumentException(
-                    "table of ends: rows " + table.rows() + ", columns " + table.columns());
+                    "unexpected outcome table: rows "
+                            + table.rows()
+                            + ", columns "
+                            + table.columns());
         }
         for (final ClientEndKind client : ClientEndKind.values()) {
             final Map<LoggedEnd, String> row = new EnumMap<>(LoggedEnd.class);
@@ -54,7 +57,7 @@ public final class EndsTable {
     private static String checked(final String cell) {
         if (!cell.matches("(yes|no): .+")) {
             throw new IllegalArgumentException(
-                    "table of ends: neither yes nor no, and why: " + cell);
+                    "an outcome table entry must be yes or no with a reason: " + cell);
         }
         return cell;
     }

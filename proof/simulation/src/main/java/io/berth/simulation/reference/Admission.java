@@ -64,9 +64,15 @@ final class Admission {
             return;
         }
         checkThat(function != null && !function.deleted, "its function is unknown", answer);
-        checkThat(!function.isOff(), "waits though it is switched off", answer);
-        checkThat(request.payloadLength <= cell.settings.maxPayloadLength(), "too long", answer);
-        checkThat(cell.open.size() < cell.settings.maxInvocations(), "too many are open", answer);
+        checkThat(!function.isOff(), "it waits though its function is disabled", answer);
+        checkThat(
+                request.payloadLength <= cell.settings.maxPayloadLength(),
+                "its payload is too large",
+                answer);
+        checkThat(
+                cell.open.size() < cell.settings.maxInvocations(),
+                "too many invocations are open",
+                answer);
         if (answer.name().equals("waiting")) {
             checkWaits(invocation, mayWait, answer, said);
             if (cell.lacksOnlyStartSlot(function)
@@ -97,7 +103,7 @@ final class Admission {
                         + invocation.slot
                         + " of client "
                         + invocation.client.id
-                        + " is not answered");
+                        + " received no response");
     }
 
     private static boolean isAbout(final Call message, final Invocation invocation) {
@@ -117,16 +123,19 @@ final class Admission {
                 said.stream().anyMatch(m -> m.name().equals("placed") && isAbout(m, invocation));
         checkThat(
                 isPlaced || after.load().isHeld(function.id) || !isWarm(function, said),
-                "waits though a warm sandbox is free",
+                "it waits though a warm sandbox is free",
                 answer);
         checkThat(
                 cell.queued(function.tenant) < function.tenant.maxQueued,
-                "queue of tenant is over-full",
+                "the tenant's queue is over-full",
                 answer);
-        checkThat(function.queued() < function.settings.maxQueued(), "queue is over-full", answer);
+        checkThat(
+                function.queued() < function.settings.maxQueued(),
+                "the function's queue is over-full",
+                answer);
         checkThat(
                 mayWait || isWithinLimits(invocation) || mayRecall(invocation),
-                "waits over a limit without mayWait",
+                "it waits over a limit without mayWait",
                 answer);
     }
 
@@ -231,7 +240,7 @@ final class Admission {
                         || cell.open.size() >= cell.settings.maxInvocations()
                         || request.payloadLength > cell.settings.maxPayloadLength()
                         || !isWarm(function, said),
-                "rejected though a warm sandbox is free",
+                "it is rejected though a warm sandbox is free",
                 answer);
         final boolean isExpected =
                 function.boxes.stream()
@@ -244,7 +253,7 @@ final class Admission {
             case "PAYLOAD_TOO_LARGE" ->
                     checkThat(
                             request.payloadLength > cell.settings.maxPayloadLength(),
-                            "it is short enough",
+                            "its payload is within the limit",
                             answer);
             case "TOO_MANY_INVOCATIONS" ->
                     checkLimit(
@@ -252,10 +261,10 @@ final class Admission {
                             new Limit(reason, 0, cell.open.size(), cell.settings.maxInvocations()),
                             RETRY_NS);
             case "TENANT_CONCURRENCY", "FUNCTION_CONCURRENCY", "UNRESERVED_CONCURRENCY" -> {
-                checkThat(!mayWait, "it may wait", answer);
+                checkThat(!mayWait, "it is rejected though it may wait", answer);
                 checkThat(
                         !isBelow || !isSurelyWithinLimits(invocation),
-                        "bookings that end or serve its calls leave a slot",
+                        "a slot is available once bookings are discounted",
                         answer);
                 checkLimit(
                         answer, cell.limit(function, isBelow ? queued : 0), RETRY_CONCURRENCY_NS);
@@ -275,7 +284,7 @@ final class Admission {
                                     function.tenant.maxQueued),
                             RETRY_NS);
             default -> {
-                checkThat(isAlone, "something is expected", answer);
+                checkThat(isAlone, "it may wait, is over a limit or can expect a sandbox", answer);
                 checkNoStart(function, reason, answer);
             }
         }
@@ -288,13 +297,13 @@ final class Admission {
                 final long leftNs = function.backoffUntilNs - cell.nowNs;
                 checkThat(
                         leftNs > 0 && leftNs == answer.number("retryAfterNs"),
-                        "there is another back-off",
+                        "the back-off time is wrong",
                         answer);
             }
             case "SCALE_UP_RATE" -> {
                 checkThat(
                         !function.scaleUp.hasOneForSure(cell.nowNs),
-                        "the bucket is not empty",
+                        "the scale-up bucket is not empty",
                         answer);
                 if (function.scaleUp.isKnown()) {
                     final long size = function.scaleUp.size();
@@ -323,17 +332,18 @@ final class Admission {
             }
             case "NO_CAPACITY" -> {
                 refusedForRoom = function;
-                checkThat(!cell.lacksOnlyStartSlot(function), "only a start slot lacks", answer);
+                checkThat(
+                        !cell.lacksOnlyStartSlot(function), "only a start slot is missing", answer);
                 checkThat(
                         !cell.shares.waitsForRoom(function) || hasUnorderedStop(),
                         "its tenant is within its fair share",
                         answer);
                 checkThat(
                         isLeavingRoom(function) || !isStartable(function),
-                        "it fits on a worker",
+                        "a new sandbox fits on a worker",
                         answer);
             }
-            default -> checkThat(false, "no such reason", answer);
+            default -> checkThat(false, "the reason is unknown", answer);
         }
     }
 

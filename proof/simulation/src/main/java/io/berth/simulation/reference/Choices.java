@@ -52,7 +52,7 @@ final class Choices {
         }
         final List<Box> candidates = candidates(function, zone, chosen);
         if (!candidates.contains(chosen)) {
-            return "not in the zone asked for";
+            return "the sandbox is not in the requested zone";
         }
         if (load.isKnown()
                 && (!load.isClear
@@ -75,8 +75,8 @@ final class Choices {
                                                                 slowdown, load.slowdown(b.worker)));
         if (!before.isEmpty() && !isDisplaced) {
             return before.stream().anyMatch(Box::hasRoom)
-                    ? "not the fullest that has room"
-                    : "not the most recently used";
+                    ? "the sandbox is not the fullest with a free slot"
+                    : "the sandbox is not the most recently used";
         }
         return !load.hasFreeCore(chosen.worker)
                         && candidates.stream()
@@ -84,7 +84,7 @@ final class Choices {
                                         b ->
                                                 LoadRules.isClearlyLower(
                                                         load.slowdown(b.worker), slowdown))
-                ? "not the least loaded warm sandbox"
+                ? "the sandbox is not the least loaded warm one"
                 : null;
     }
 

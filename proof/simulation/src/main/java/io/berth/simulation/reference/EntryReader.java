@@ -143,7 +143,7 @@ final class EntryReader {
                 throw new CheckFailure(
                         "version "
                                 + function.version
-                                + " is expected of "
+                                + " is expected for function "
                                 + function.id
                                 + ": "
                                 + result);
@@ -195,7 +195,8 @@ final class EntryReader {
         final int limit = (int) command.number("concurrencyLimit");
         final String verdict = cell.verdict(tenant, limit);
         if (tenant.index != result.number("id")) {
-            throw new CheckFailure("tenant " + tenant.index + " is told as another: " + result);
+            throw new CheckFailure(
+                    "tenant " + tenant.index + " is reported with a different ID: " + result);
         }
         if (verdict.equals("NONE")) {
             tenant.limit = limit;

@@ -47,14 +47,17 @@ final class GrantFollower {
     private void follow(final HeldSlot slot, final boolean isArrival, final boolean isSettled) {
         final Box box = cell.boxes.get(slot.sandboxId());
         final Invocation invocation = cell.open.get(slot.invocationId());
-        check(box != null && invocation != null, "grant of or to something unknown", slot);
+        check(
+                box != null && invocation != null,
+                "a grant names an unknown sandbox or invocation",
+                slot);
         final Function function = invocation.function;
         check(
                 cell.isNext(invocation) || !cell.recalledFree.isEmpty(),
-                "not the head of its queue",
+                "the granted call is not the head of its queue",
                 slot);
-        check(cell.isBelowLimits(function), "grant over a limit", slot);
-        check(cell.warm(function).contains(box), "grant of a sandbox that is not warm", slot);
+        check(cell.isBelowLimits(function), "a grant exceeds a concurrency limit", slot);
+        check(cell.warm(function).contains(box), "the granted sandbox is not warm", slot);
         if (isSettled) {
             final String objection = choices.objection(box, invocation.zone);
             check(objection == null, objection, box.id);

@@ -73,7 +73,7 @@ final class Hellos {
     private void welcome(final Client known, final Call hello, final Call welcome) {
         final long id = welcome.number("clientId");
         if (known != null && known.id != id || known == null && cell.clients.containsKey(id)) {
-            throw new CheckFailure("another client for the same Hello: " + welcome);
+            throw new CheckFailure("a Hello received the wrong client ID: " + welcome);
         }
         final Client client =
                 cell.clients.computeIfAbsent(
@@ -152,7 +152,10 @@ final class Hellos {
         if (worker.lastEventApplied != welcome.number("lastEventApplied")
                 || isAnother(worker, hello)) {
             throw new CheckFailure(
-                    "events up to " + worker.lastEventApplied + " are applied: " + welcome);
+                    "the welcome should report that events up to "
+                            + worker.lastEventApplied
+                            + " are applied: "
+                            + welcome);
         }
         if (isRepeated) {
             cell.heard(worker);

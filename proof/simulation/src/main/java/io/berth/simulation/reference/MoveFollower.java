@@ -94,7 +94,7 @@ final class MoveFollower {
             cell.count.accept(LoadEvent.MOVED_BOOKINGS);
         } else {
             throw new CheckFailure(
-                    "a booking is ended, though it is no surplus and may not move: "
+                    "a booking is ended, though it is not surplus and may not move: "
                             + booking.token);
         }
     }
@@ -109,14 +109,15 @@ final class MoveFollower {
             return;
         }
         if (surplus < LoadRules.MAX_SURPLUS && gate.isSurplus(booking, 0)) {
-            throw new CheckFailure("a surplus booking stays: " + booking.token);
+            throw new CheckFailure("a surplus booking stays open: " + booking.token);
         }
         final List<Box> warm = choices.warm(booking.function, booking.zone);
         if (moved == 0
                 && !warm.isEmpty()
                 && warm.stream().allMatch(box -> isBetter(box, booking))) {
             throw new CheckFailure(
-                    "a booking stays beside a much better sandbox: " + booking.token);
+                    "a booking stays open although a much better sandbox is free: "
+                            + booking.token);
         }
     }
 
@@ -137,21 +138,21 @@ final class MoveFollower {
     /** Returns why a start on the worker cannot be a move, or null if it can. */
     String objection(final Function function, final Worker worker) {
         if (!slowed.containsKey(function)) {
-            return "it is not hot on a slow worker";
+            return "the function is not hot on a slow worker";
         }
         if (NaiveState.count(function.boxes, SandboxState.STARTING) > 0) {
             return "another start is under way";
         }
         if (cell.nowNs < function.moveAtNs) {
-            return "it has just moved";
+            return "the function has just moved";
         }
         if (cell.isSuspect(worker, function)) {
-            return "its worker is suspect";
+            return "the target worker is suspect";
         }
         return load.isClear
                         && !(isWorthMoving(function, slowed.get(function), load.slowdown(worker))
                                 && load.hasUnclaimedCore(worker))
-                ? "it gains too little there"
+                ? "the function gains too little on the target worker"
                 : null;
     }
 

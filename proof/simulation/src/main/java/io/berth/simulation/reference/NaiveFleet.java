@@ -173,7 +173,8 @@ abstract class NaiveFleet extends NaiveState {
                         : !after.open().containsKey(invocation.id))) {
             if (load.isClear && (lacksOnlyStartSlot(function) || function.heldUntilNs != 0)) {
                 throw new CheckFailure(
-                        "rejected after a brief wait, though only CPU or a start slot lacks: "
+                        "a call was rejected after a brief wait, though it lacks only CPU or a"
+                                + " start slot: "
                                 + invocation.id);
             }
             reject(invocation, "NO_CAPACITY");

@@ -90,7 +90,7 @@ final class NaiveGate {
                         && (function.soloNs >= LoadRules.LONG_CALL_NS
                                 || expectedWaitNs(function, queued, slots) >= longestWaitNs(newest))
                 || slots == 0) {
-            return "condition 3, the length of calls and wait";
+            return "condition 3, the call duration and waiting time";
         }
         if (isFilling(function, arriving)) {
             return "condition 4, the queues";
@@ -203,13 +203,13 @@ final class NaiveGate {
 
     /** Checks that the function need not wait for CPU. Call before applying the start. */
     void checkStart(final Function function, final Worker worker) {
-        checkPassed(function, againstHoldOfStart(function, worker), "gets a start");
+        checkPassed(function, againstHoldOfStart(function, worker), "gets a new sandbox");
     }
 
     private void checkPassed(final Function function, final String objection, final String what) {
         if (objection == null) {
             throw new CheckFailure(
-                    function.settings.name() + " " + what + " though it is to wait for CPU");
+                    function.settings.name() + " " + what + " though it should wait for CPU");
         }
         final boolean isWayOut = objection.equals(STALLED) || objection.equals(IMPLAUSIBLE);
         if (isWayOut && function.countedWaitNs != function.cpuWaitSinceNs) {
@@ -224,7 +224,7 @@ final class NaiveGate {
         objections.clear();
         for (final Function function : cell.functions.values()) {
             if (cell.after.load().isHeld(function.id)) {
-                objections.put(function, "no worker");
+                objections.put(function, "the lack of a suitable worker");
             }
         }
     }
@@ -271,7 +271,9 @@ final class NaiveGate {
             } else if (cell.nowNs >= function.heldUntilNs
                     && cell.inFlight(function.tenant) < function.tenant.limit) {
                 throw new CheckFailure(
-                        function.settings.name() + " waits for CPU against " + objection);
+                        function.settings.name()
+                                + " waits for CPU, which is ruled out by "
+                                + objection);
             }
         }
     }
@@ -285,9 +287,9 @@ final class NaiveGate {
         if (function.cpuWaitSinceNs != sinceNs) {
             throw new CheckFailure(
                     function.settings.name()
-                            + " has waited for CPU since "
+                            + " should have waited for CPU since "
                             + function.cpuWaitSinceNs
-                            + " and not "
+                            + ", but the state has "
                             + sinceNs);
         }
     }

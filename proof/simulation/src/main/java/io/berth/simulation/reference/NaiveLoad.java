@@ -241,7 +241,12 @@ final class NaiveLoad {
                             worker.startDemand);
             if (!expected.equals(cpu)) {
                 throw new CheckFailure(
-                        "the load of " + worker.name + " is " + expected + " and not " + cpu);
+                        "the load of "
+                                + worker.name
+                                + " should be "
+                                + expected
+                                + ", but is "
+                                + cpu);
             }
         }
     }

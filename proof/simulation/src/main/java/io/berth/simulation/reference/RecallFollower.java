@@ -85,7 +85,10 @@ final class RecallFollower {
             case "recallBooking" -> recall(booking, command);
             case "keepBooking" -> {
                 if (booking != null) {
-                    check(booking.isChosen, "a recall is withdrawn that was none", command);
+                    check(
+                            booking.isChosen,
+                            "a recall is withdrawn for a booking that was not recalled",
+                            command);
                     booking.isRecalled = false;
                     booking.isRecallUnclear = false;
                     booking.isToldToRun = false;
@@ -119,12 +122,18 @@ final class RecallFollower {
     }
 
     private void recall(final Invocation booking, final Call command) {
-        check(booking != null && booking.isBooking(), "recalled is no booking", command);
+        check(
+                booking != null && booking.isBooking(),
+                "the recalled token is not a booking",
+                command);
         check(
                 !booking.isToEnd() && (!booking.isRecalled || booking.isRecallUnclear),
-                "it ends already",
+                "the recalled booking is already ending",
                 command);
-        check(command.number("turnNs") >= SHORTEST_TURN_NS, "too short a turn", command);
+        check(
+                command.number("turnNs") >= SHORTEST_TURN_NS,
+                "the recalled booking's turn is too short",
+                command);
         final List<Invocation> served = new ArrayList<>();
         for (final Invocation one : waited) {
             // Only the distinction between none, one and several calls matters.
@@ -132,7 +141,7 @@ final class RecallFollower {
                 served.add(one);
             }
         }
-        check(!served.isEmpty(), "recalled for nobody who waits", command);
+        check(!served.isEmpty(), "a booking is recalled although no call waits for it", command);
         checkOldest(booking, command);
         booking.isRecalled = true;
         booking.isRecallUnclear = false;
@@ -195,7 +204,8 @@ final class RecallFollower {
                             && isOpen(one)
                             && one.token < booking.token;
             if (isOlder && leastShare(waiting) == 0 && !isSameClient(one, waiting)) {
-                throw new CheckFailure("an older booking is " + one.token + ": " + command);
+                throw new CheckFailure(
+                        "the recall skips the older booking " + one.token + ": " + command);
             }
         }
     }
@@ -222,7 +232,7 @@ final class RecallFollower {
                                 || one.function != first.function
                                 || cell.toServe.contains(one)
                                 || cell.toServe.contains(null), // null: the call is unknown
-                        "gets a slot that was recalled for another, " + first.id,
+                        "a call gets a slot that was recalled for another call, " + first.id,
                         one.id);
             }
         }
@@ -290,10 +300,11 @@ final class RecallFollower {
                 throw new CheckFailure(
                         one.placed
                                 ? (isOpenForGood(one)
-                                                ? "a booking is not ended that must not go on: "
+                                                ? "a booking that must end is still open: "
                                                 : "a recall is not withdrawn: ")
                                         + one.token
-                                : "waits without a slot, and no booking is recalled: " + one.id);
+                                : "a call waits without a slot, but no booking is recalled: "
+                                        + one.id);
             }
         }
     }

@@ -267,7 +267,10 @@ final class Reconciler {
             return "";
         }
         final long durationNs = BookingMark.durationNs(payloadLength);
-        check(durationNs > 0 && durationNs <= LONGEST_BOOKING_NS, "a booking lasts", durationNs);
+        check(
+                durationNs > 0 && durationNs <= LONGEST_BOOKING_NS,
+                "a booking's duration is out of range",
+                durationNs);
         return " booked";
     }
 
@@ -297,7 +300,8 @@ final class Reconciler {
                                 && message.number("limitCurrent") == limit.current()
                                 && message.number("limitAllowed") == limit.allowed();
         if (!isRight) {
-            throw new CheckFailure("it was " + late + " that kept it waiting: " + message);
+            throw new CheckFailure(
+                    "a timeout names the wrong cause, expected " + late + ": " + message);
         }
     }
 
@@ -311,7 +315,10 @@ final class Reconciler {
         actual.removeIf(line -> !isAudible(line));
         if (!missing.isEmpty() || !actual.isEmpty()) {
             throw new CheckFailure(
-                    "answers and commands: missing are " + missing + ", without reason " + actual);
+                    "the output differs from the reference model: missing "
+                            + missing
+                            + ", unexpected "
+                            + actual);
         }
     }
 
@@ -347,9 +354,10 @@ final class Reconciler {
         }
         for (final LiveWorker one : state.workers().values()) {
             final Worker worker = cell.workers.get(one.workerId());
-            check(worker != null, "a worker that is not there", one);
+            check(worker != null, "the reference model has no such worker", one);
             if (worker.state() != one.state()) {
-                throw new CheckFailure("the worker is " + worker.state() + ": " + one);
+                throw new CheckFailure(
+                        "in the reference model the worker is " + worker.state() + ": " + one);
             }
         }
         check(
@@ -358,11 +366,12 @@ final class Reconciler {
                 cell.workers.keySet());
         for (final LiveSandbox one : state.sandboxes().values()) {
             final Box box = cell.boxes.get(one.sandboxId());
-            check(box != null, "a sandbox that is not there", one);
+            check(box != null, "the reference model has no such sandbox", one);
             if (!box.is(one.state())
                     || box.version != one.functionVersion()
                     || box.is(SandboxState.BUSY) && box.isRetiring != one.retiring()) {
-                throw new CheckFailure("the sandbox is " + box.state + ": " + one);
+                throw new CheckFailure(
+                        "in the reference model the sandbox is " + box.state + ": " + one);
             }
         }
         check(
@@ -372,7 +381,10 @@ final class Reconciler {
         compareSlots(state);
         for (final OpenInvocation one : state.open().values()) {
             final Invocation invocation = cell.open.get(one.invocationId());
-            check(invocation != null && isSame(invocation, one), "not as it was asked for", one);
+            check(
+                    invocation != null && isSame(invocation, one),
+                    "an open invocation differs from the reference model",
+                    one);
         }
         check(
                 state.open().size() == cell.open.size(),
@@ -389,7 +401,10 @@ final class Reconciler {
                         || real.sandboxId() != box.id
                         || real.sandboxSlot() != slot.number) {
                     throw new CheckFailure(
-                            "the slot is not held: " + box.id + " token " + slot.token);
+                            "a slot that should be held is free: "
+                                    + box.id
+                                    + " token "
+                                    + slot.token);
                 }
                 held++;
             }

@@ -61,7 +61,8 @@ final class SharingFollower {
                                     slot -> slot.sandboxId() == box.id && slot.token() > box.token);
             if (cell.boxes.containsKey(box.id) && box.isOfUse() && !box.isRetiring && !isToGrant) {
                 if (!perhapsOverdue.contains(box) && !isRoomWanted.getAsBoolean()) {
-                    throw new CheckFailure("a sandbox retires for nobody: " + box.id);
+                    throw new CheckFailure(
+                            "a sandbox retires although no call needs its capacity: " + box.id);
                 }
                 cell.retire(box);
             }

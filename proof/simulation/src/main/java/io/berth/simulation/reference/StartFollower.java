@@ -46,21 +46,33 @@ final class StartFollower {
     void follow(final Call start, final boolean isForArrival) {
         final Worker worker = cell.workers.get(start.number("workerId"));
         final Function function = cell.functions.get(start.number("functionId"));
-        check(function != null && !function.deleted, "start of an unknown function", start);
-        check(worker.isActive(), "start on a worker that is not ACTIVE", start);
-        check(function.version == start.number("functionVersion"), "start of a version", start);
-        check(function.perSandbox == start.number("sandboxSlots"), "start with slots", start);
-        check(cell.carriesLabels(worker, function), "start without the labels", start);
-        check(!cell.isBarred(worker, function), "start on a faulty worker", start);
+        check(
+                function != null && !function.deleted,
+                "a sandbox starts for an unknown function",
+                start);
+        check(worker.isActive(), "a sandbox starts on a worker that is not ACTIVE", start);
+        check(
+                function.version == start.number("functionVersion"),
+                "a sandbox starts with the wrong function version",
+                start);
+        check(
+                function.perSandbox == start.number("sandboxSlots"),
+                "a sandbox starts with the wrong number of slots",
+                start);
+        check(
+                cell.carriesLabels(worker, function),
+                "a sandbox starts on a worker without the required labels",
+                start);
+        check(!cell.isBarred(worker, function), "a sandbox starts on a faulty worker", start);
         check(
                 cell.hasRoom(worker, function) && cell.isBelowMostStarts(worker, function),
-                "start where it does not fit",
+                "a sandbox starts where it does not fit",
                 start);
         check(
                 !cell.load.isClear || cell.fits(worker, function),
-                "start beside others that take the CPUs",
+                "a sandbox starts while other starts occupy the CPUs",
                 start);
-        check(function.backoffUntilNs <= cell.nowNs, "start in the back-off", start);
+        check(function.backoffUntilNs <= cell.nowNs, "a sandbox starts during the back-off", start);
         checkNotAvoided(worker, function, start);
         final String noMove = moves.objection(function, worker);
         checkCause(function, worker, noMove, isForArrival);
@@ -93,7 +105,7 @@ final class StartFollower {
             return;
         }
         if (function.queued() == 0) {
-            check(noMove == null, "a start for which no call waits is no move", noMove);
+            check(noMove == null, "a start for which no call waits is not a valid move", noMove);
             moves.started(function);
         } else if (noMove != null && !isForArrival) {
             gate.checkStart(function, worker);
@@ -104,11 +116,11 @@ final class StartFollower {
             final Function function, final Worker worker, final boolean mayBeMove) {
         check(
                 choices.isBestForStart(worker, function, mayBeMove),
-                "start on a loaded worker, though a better one fits",
+                "a sandbox starts on a loaded worker, though it fits on a better one",
                 worker.name);
         check(
                 mayBeMove || !choices.overridesPolicy(worker, function),
-                "start against the policy, whose worker has a free core",
+                "a start ignores the policy's worker, which has a free core",
                 worker.name);
         if (!cell.load.hasFreeCore(worker)) {
             cell.count.accept(LoadEvent.STARTS_WITHOUT_FREE_CORE);
@@ -130,7 +142,7 @@ final class StartFollower {
                                             w != worker
                                                     && !cell.isSuspect(w, function)
                                                     && cell.fits(w, function)),
-                    "start where others have failed, though it fits elsewhere",
+                    "a sandbox starts where others have failed, though it fits elsewhere",
                     start);
         }
         if (cell.isSuspect(worker, function)
@@ -138,7 +150,7 @@ final class StartFollower {
                 && cell.load.isClear) {
             check(
                     !cell.surelyAwaitsHealthy(function),
-                    "start on a suspect worker, though a healthy one will have room",
+                    "a sandbox starts on a suspect worker, though a healthy one will have capacity",
                     start);
         }
     }
@@ -149,16 +161,22 @@ final class StartFollower {
             function.scaleUp.perhapsTake(cell.nowNs);
             function.provision.perhapsTake(cell.nowNs);
         } else if (allocated >= function.settings.provisionedConcurrency()) {
-            check(function.scaleUp.canHaveOne(cell.nowNs), "start above the scale-up rate", start);
+            check(
+                    function.scaleUp.canHaveOne(cell.nowNs),
+                    "a sandbox start exceeds the scale-up rate",
+                    start);
             function.scaleUp.take(cell.nowNs);
         } else if (function.queued() == 0 && !mayBeMove) {
-            check(function.provision.canHaveOne(cell.nowNs), "start ahead above its rate", start);
+            check(
+                    function.provision.canHaveOne(cell.nowNs),
+                    "a sandbox start exceeds the provisioning rate",
+                    start);
             function.provision.take(cell.nowNs);
         } else {
             check(
                     function.scaleUp.canHaveOne(cell.nowNs)
                             || function.provision.canHaveOne(cell.nowNs),
-                    "start above both rates",
+                    "a sandbox start exceeds the scale-up and provisioning rates",
                     start);
             function.scaleUp.perhapsTake(cell.nowNs);
             function.provision.perhapsTake(cell.nowNs);

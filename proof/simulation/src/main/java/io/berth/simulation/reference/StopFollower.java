@@ -82,7 +82,7 @@ final class StopFollower {
                                                         + newStarts(box.function),
                                                 allocatedBefore.getOrDefault(box.function, 0L))
                                         > provisioned,
-                        "stopped although it is provisioned",
+                        "a sandbox was stopped although it is provisioned",
                         box.id);
                 (isOver(box) ? expired : evicted).add(box);
             }
@@ -113,7 +113,10 @@ final class StopFollower {
         final boolean isForMove =
                 moves.isRoomWantedOn(box.worker)
                         && (free.contains(box.worker) || !cell.load.isClear);
-        check(isForMove || !claimants.isEmpty(), "an idle sandbox is stopped for nobody", box.id);
+        check(
+                isForMove || !claimants.isEmpty(),
+                "an idle sandbox is stopped although no function needs its capacity",
+                box.id);
         if (claimants.isEmpty()) {
             cell.count.accept(LoadEvent.MOVING_EVICTIONS);
         }
@@ -125,22 +128,23 @@ final class StopFollower {
         }
         check(
                 !claimants.stream().allMatch(f -> cell.shares.isSurelyKept(box, f)),
-                "evicted, though its tenant is within its fair share",
+                "a sandbox is evicted, though its tenant is within its fair share",
                 box.id);
         check(
                 !claimants.stream().allMatch(f -> cell.isBarred(box.worker, f)),
-                "evicted on a faulty worker",
+                "a sandbox is evicted on a faulty worker",
                 box.id);
         check(
                 !claimants.stream()
                         .allMatch(
                                 f -> cell.isSuspect(box.worker, f) && cell.surelyAwaitsHealthy(f)),
-                "evicted on a suspect worker, though a healthy one will have room",
+                "a sandbox is evicted on a suspect worker, though a healthy one will have capacity",
                 box.id);
         check(
                 free.contains(box.worker)
                         || !claimants.stream().allMatch(this::evictsBesideFreeCore),
-                "evicted on a loaded worker, though one with a free core can make room",
+                "a sandbox is evicted on a loaded worker, though one with a free core can"
+                        + " make room",
                 box.id);
     }
 
@@ -179,8 +183,12 @@ final class StopFollower {
                                     || mayBeKept(left)
                                     || box.worth
                                             <= left.worth * (1 + WORTH_TOLERANCE) + WORTH_TOLERANCE,
-                            "evicted before one of less worth",
-                            box.id + " at " + box.worth + ", left at " + left.worth);
+                            "a sandbox is evicted before a less valuable one",
+                            box.id
+                                    + " has value "
+                                    + box.worth
+                                    + ", the remaining sandbox has "
+                                    + left.worth);
                 }
             }
         }

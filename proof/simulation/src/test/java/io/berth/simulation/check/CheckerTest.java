@@ -79,7 +79,7 @@ class CheckerTest {
                 };
         final CheckFailure found =
                 assertThrows(CheckFailure.class, () -> cutOffWithAPayloadUnderWay(noLease));
-        assertTrue(found.getMessage().contains("its worker was given up"), found.getMessage());
+        assertTrue(found.getMessage().contains("its worker was declared dead"), found.getMessage());
     }
 
     @Test

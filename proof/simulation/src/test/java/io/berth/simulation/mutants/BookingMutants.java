@@ -21,7 +21,7 @@ final class BookingMutants {
                             "if (slot.booking.state == Booking.State.OVER) { "
                                     + "return RefuseReason.REVOKED; }",
                             "",
-                            "after it said|after it refused|does not hold its slot",
+                            "after it reported|after it refused|does not hold its slot",
                             scenario("a late copy of a refused run")),
                     ofWorker(
                             "RepeatBegins: begins a run number again",
@@ -37,7 +37,7 @@ final class BookingMutants {
                             "Bookings",
                             "booking.state = Booking.State.OVER; if (!booking.slot.isRunning()) {",
                             "booking.state = Booking.State.OVER; if (booking.lastRun > 0) {",
-                            "says its last word while it runs|still runs token",
+                            "reports the end of a booking that is still running|still runs token",
                             scenario("a late copy of a refused run")),
                     ofWorker(
                             "IdleStays: keeps an idle booking for ever",
@@ -76,7 +76,7 @@ final class BookingMutants {
                             "Recalls",
                             "return share == 0 || open.share(booking)",
                             "return open.share(booking)",
-                            "no booking is recalled|has waited for long|an older booking is",
+                            "no booking is recalled|has waited for long|skips the older booking",
                             scenario("a call behind those of the client that holds the slot")
                                     .withTwin()),
                     ofHeart(
@@ -89,7 +89,7 @@ final class BookingMutants {
                             "looked++; booking = all.next(booking); } int newest = booking; while "
                                     + "(booking != NONE) { if (isOfUse(booking, limit)) { newest = "
                                     + "booking; } booking = all.next(booking); } return newest;",
-                            "an older booking is",
+                            "skips the older booking",
                             scenario("a long run under the oldest booking").withTwin()),
                     ofHeart(
                             "RecallForGood: leaves recalls in force when the call is served",
@@ -97,7 +97,7 @@ final class BookingMutants {
                             "Recalls",
                             "core.invocations.command(booking, WorkerCommands.KEEP);",
                             "",
-                            "it ends already|a recall is not withdrawn",
+                            "is already ending|a recall is not withdrawn",
                             scenario("a refusal between a recall and its withdrawal").withTwin()),
                     ofHeart(
                             "FirstCome: gives the recalled slot to whoever is first",

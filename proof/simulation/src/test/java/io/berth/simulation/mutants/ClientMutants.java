@@ -45,7 +45,7 @@ final class ClientMutants {
                                     + "Alarm.NEVER;",
                             "state = State.DISCONNECTED; clientId = 0; helloAtNs = Alarm.NEVER; "
                                     + "resyncAtNs = Alarm.NEVER;",
-                            "waited in vain",
+                            "timed out waiting",
                             scenario("a client that comes back")),
                     ofClient(
                             "lets a call go on past its deadline",

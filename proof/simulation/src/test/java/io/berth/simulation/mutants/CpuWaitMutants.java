@@ -20,7 +20,7 @@ final class CpuWaitMutants {
                             "ColdStarts",
                             "if (waitsForCpu(function, worker)) {",
                             "if (false) {",
-                            "gets a start though",
+                            "gets a new sandbox though",
                             judged("a held function that blocks unmeasured")),
                     ofHeart(
                             "grants idle sandboxes on a saturated worker",
@@ -36,7 +36,7 @@ final class CpuWaitMutants {
                             "CpuGate",
                             "&& !reaches(here, worker, START_LOAD)) {",
                             ") {",
-                            "gets a start though",
+                            "gets a new sandbox though",
                             judged("a burst after a pause")),
                     ofHeart(
                             "starts several sandboxes on a starved worker",
@@ -44,7 +44,7 @@ final class CpuWaitMutants {
                             "CpuGate",
                             "< STARVED_CPU",
                             "< 0",
-                            "gets a start though",
+                            "gets a new sandbox though",
                             judged("a burst on a starved worker")),
                     ofHeart(
                             "holds a start beside CPUs that are not saturated",
@@ -84,7 +84,7 @@ final class CpuWaitMutants {
                             "CpuGate",
                             "return sharedNs >",
                             "return 0 >",
-                            "gets a start though",
+                            "gets a new sandbox though",
                             judged("long calls on one core")),
                     ofHeart(
                             "holds a queue that is filling",
@@ -210,7 +210,7 @@ final class CpuWaitMutants {
                             "CpuGate",
                             "isSaturated(function, worker, SHRINK_LOAD)",
                             "isSaturated(function, worker, START_LOAD)",
-                            "it is no surplus",
+                            "it is not surplus",
                             judged("bookings that begin to compute")),
                     ofHeart(
                             "makes no room for a move",

@@ -21,7 +21,7 @@ final class LoadMutants {
                             "PulseSender",
                             "&& ack.featureLevel() >= LOAD_LEVEL;",
                             "|| true;",
-                            "or at level 2",
+                            "or at feature level 2",
                             judged("a level that is raised")),
                     ofWorker(
                             "reports as often as its host changes",
@@ -37,7 +37,7 @@ final class LoadMutants {
                             "PulseSender",
                             "unconfirmedPulse != 0 || hasChanged()",
                             "hasChanged()",
-                            "the load to be right",
+                            "the load estimates to be correct",
                             judged("a report that is lost")),
                     ofWorker(
                             "sends extra pulses while it is idle",
@@ -136,7 +136,7 @@ final class LoadMutants {
                             "WorkerChoice",
                             "if (hasFreeCore(chosen)) { return chosen; }",
                             "if (chosen >= 0) { return chosen; }",
-                            "start on a loaded worker",
+                            "starts on a loaded worker",
                             judged("a slow worker beside a fast one")),
                     ofHeart(
                             "leaves the zone of the policy although it has a free core",
@@ -152,7 +152,7 @@ final class LoadMutants {
                             "WorkerChoice",
                             "leastLoaded(near, ALL_ZONES)",
                             "near",
-                            "start on a loaded worker",
+                            "starts on a loaded worker",
                             judged("a loaded worker in each zone")),
                     ofHeart(
                             "ignores the speed of workers",
@@ -160,7 +160,7 @@ final class LoadMutants {
                             "WorkerLoads",
                             "if (!CpuLoad.isSlow(speed, state.cpu.meanSpeed())) {",
                             "if (speed >= 0) {",
-                            "start on a loaded worker",
+                            "starts on a loaded worker",
                             judged("a slow worker beside a fast one")),
                     ofHeart(
                             "evicts where least is lost whatever the load",
@@ -211,7 +211,7 @@ final class LoadMutants {
                             "state/Candidates",
                             "(available == 0 ||",
                             "(available >= 0 ||",
-                            "start beside others",
+                            "starts while other starts",
                             judged("a client of release 0.2 on one core")),
                     ofHeart(
                             "rejects a call that lacks only a start slot",
@@ -219,7 +219,7 @@ final class LoadMutants {
                             "RequestHandler",
                             "|| core.starts.choice.lacksOnlyStartSlot(function)",
                             "",
-                            "only a start slot lacks",
+                            "only a start slot is missing",
                             judged("cold functions together")),
                     ofHeart(
                             "starts on a faulty worker beside a healthy one",
@@ -227,7 +227,7 @@ final class LoadMutants {
                             "StartFailures",
                             "state.cpu.faulty() < state.candidates.size()",
                             "false",
-                            "start on a faulty worker",
+                            "starts on a faulty worker",
                             judged("a faulty worker beside a full one")),
                     ofHeart(
                             "starts on a suspect worker instead of waiting",
@@ -235,7 +235,7 @@ final class LoadMutants {
                             "WorkerChoice",
                             "|| !awaitsHealthyWorker(function)",
                             "|| true",
-                            "start on a suspect worker",
+                            "starts on a suspect worker",
                             judged("a suspect worker beside a full one")),
                     ofHeart(
                             "evicts on a suspect worker beside a healthy one",

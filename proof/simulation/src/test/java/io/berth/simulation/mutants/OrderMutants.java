@@ -53,7 +53,7 @@ final class OrderMutants {
                                     + "0); state.tenantQueue.takeBack(CELL);",
                             "cell.add(CellTable.CAPACITY_STAMP, 1); cell.set(CellTable.HOLDERS, "
                                     + "0);",
-                            "could be served and waits",
+                            "waits although it could be served",
                             random(1, 200)),
                     ofHeart(
                             "stops what is provisioned",
@@ -79,7 +79,7 @@ final class OrderMutants {
                             "functions.set(function, FunctionTable.SCALE_UP_LEVEL, "
                                     + "level(function) - periodNs());",
                             "",
-                            "start above the scale-up rate",
+                            "start exceeds the scale-up rate",
                             besideTwin(3)),
                     ofHeart(
                             "refills a bucket twice",
@@ -87,7 +87,7 @@ final class OrderMutants {
                             "state/TokenBucket",
                             "level + elapsedNs * size : level;",
                             "level + 2 * elapsedNs * size : level;",
-                            "start above the scale-up rate",
+                            "start exceeds the scale-up rate",
                             besideTwin(3)),
                     ofHeart(
                             "starts ahead as fast as it can",
@@ -95,7 +95,7 @@ final class OrderMutants {
                             "ProvisionedConcurrency",
                             "functions.set(function, FunctionTable.PROVISION_LEVEL, level - periodNs);",
                             "",
-                            "start ahead above its rate",
+                            "start exceeds the provisioning rate",
                             besideTwin(5)),
                     ofHeart(
                             "lets go on what an operator cancels",
@@ -103,7 +103,7 @@ final class OrderMutants {
                             "InvocationQueries",
                             "core.invocations.cancel(invocation);",
                             "",
-                            "answers and commands",
+                            "the output differs from the reference model",
                             besideTwin(1)),
                     ofHeart(
                             "starts too many at a time",
@@ -111,7 +111,7 @@ final class OrderMutants {
                             "state/Candidates",
                             "workers.get(worker, WorkerTable.STARTING) < maxStartsPerWorker",
                             "workers.get(worker, WorkerTable.STARTING) <= maxStartsPerWorker",
-                            "start where it does not fit",
+                            "starts where it does not fit",
                             besideTwin(1)),
                     ofHeart(
                             "places in an evacuated zone",
@@ -128,7 +128,7 @@ final class OrderMutants {
                             "state/Candidates",
                             "return isOpen && freeMb > 0 ? freeMb : CapacityIndex.NONE;",
                             "return isOpen && freeMb > 0 ? freeMb + 64 : CapacityIndex.NONE;",
-                            "MB and room for",
+                            "MB, but has capacity only for",
                             random(1, 800)));
 
     static List<Mutant> all() {

@@ -19,7 +19,7 @@ final class RequestMutants {
                             "RequestHandler",
                             "} else if (sequence == slots.get(slot, RequestSlotTable.SEQUENCE)) {",
                             "} else if (sequence == -1) {",
-                            "another invocation for the same request",
+                            "a request has a second invocation",
                             random(2, 400)),
                     ofHeart(
                             "answers a repeated request with nothing",
@@ -27,7 +27,7 @@ final class RequestMutants {
                             "ResponseCache",
                             "} else if (current != EMPTY) {",
                             "} else if (current == TOMBSTONE) {",
-                            "missing are .*client ",
+                            "model: missing .*client ",
                             random(2, 300).withTwin()),
                     ofHeart(
                             "tells a rejection otherwise when asked again",
@@ -120,7 +120,7 @@ final class RequestMutants {
                                     + "functions.get(function, "
                                     + "FunctionTable.RESERVED_CONCURRENCY) == 0;",
                             "return false;",
-                            "waits though it is switched off",
+                            "waits though its function is disabled",
                             besideTwin(1)),
                     ofHeart(
                             "keeps the limit of before",

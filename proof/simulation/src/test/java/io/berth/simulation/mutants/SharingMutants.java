@@ -75,7 +75,7 @@ final class SharingMutants {
                             "SharedSandboxes",
                             "core.recalls.endOn(sandbox);",
                             "",
-                            "missing are .*revoke",
+                            "model: missing .*revoke",
                             besideTwin(40)),
                     ofWorker(
                             "shared: answers only when the run has ended",
@@ -91,7 +91,7 @@ final class SharingMutants {
                             "SandboxSupervisor",
                             "WorkerEventKind.RETIRING",
                             "WorkerEventKind.TIMED_OUT",
-                            "whose slot was let go",
+                            "whose slot was released",
                             BESIDE),
                     ofWorker(
                             "shared: calls a run stuck that waits for others",

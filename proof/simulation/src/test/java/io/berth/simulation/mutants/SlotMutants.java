@@ -28,7 +28,7 @@ final class SlotMutants {
                             "cell.set(CellTable.TOKEN_COUNTER, counter);",
                             "if ((counter & 15) != 0) { cell.set(CellTable.TOKEN_COUNTER, "
                                     + "counter); }",
-                            "another placement with the same token",
+                            "two different placements have the same token",
                             scenario("payloads that race with the expiry of their placements")),
                     ofHeart(
                             "lets another incarnation in while one is active",
@@ -103,7 +103,7 @@ final class SlotMutants {
                             "if (number != workers.get(worker, WorkerTable.LAST_EVENT_APPLIED) + "
                                     + "1) {",
                             "if (number <= workers.get(worker, WorkerTable.LAST_EVENT_APPLIED)) {",
-                            "missing are .*ack .* without reason .*ack ",
+                            "model: missing .*ack .* unexpected .*ack ",
                             random(7, 800).withTwin()),
                     ofHeart(
                             "applies an event again",
@@ -113,7 +113,7 @@ final class SlotMutants {
                                     + "1) {",
                             "if (number > workers.get(worker, WorkerTable.LAST_EVENT_APPLIED) + "
                                     + "1) {",
-                            "missing are .*ack .* without reason .*ack ",
+                            "model: missing .*ack .* unexpected .*ack ",
                             random(3, 400).withTwin()),
                     ofHeart(
                             "believes a late Completed",
@@ -121,7 +121,7 @@ final class SlotMutants {
                             "WorkerEventHandler",
                             "return state.slots.isHeld(slot) && state.slots.token(slot) == token;",
                             "return state.slots.isHeld(slot);",
-                            "let go without an event of its worker",
+                            "released without an event of its worker",
                             scenario("an older event under a new number")),
                     ofHeart(
                             "frees a slot when its placement expires",
@@ -134,7 +134,7 @@ final class SlotMutants {
                                     + "InvocationTable.SANDBOX); "
                                     + "core.sandboxes.releaseSlot(expired); returned(invocation); "
                                     + "core.sandboxes.becomeIdle(expired);",
-                            "let go without an event of its worker",
+                            "released without an event of its worker",
                             scenario("a client that comes back")),
                     ofHeart(
                             "revokes nothing when a placement expires",
@@ -142,7 +142,7 @@ final class SlotMutants {
                             "Invocations",
                             "command(invocation, WorkerCommands.REVOKE);",
                             "",
-                            "missing are .*revoke ",
+                            "model: missing .*revoke ",
                             random(2, 300).withTwin()),
                     ofHeart(
                             "forgets a release",
@@ -180,7 +180,7 @@ final class SlotMutants {
                             "WorkerSessions",
                             "wakeAt(worker, state.nowNs() + graceNs);",
                             "wakeAt(worker, state.nowNs());",
-                            "without reason .*ended LOST ",
+                            "unexpected .*ended LOST ",
                             scenario("a payload under way to a worker that is cut off").withTwin()),
                     ofHeart(
                             "places on a worker that is silent",
@@ -190,7 +190,7 @@ final class SlotMutants {
                                     + "WorkerState.ACTIVE.value();",
                             "return workers.get(worker, WorkerTable.STATE) != "
                                     + "WorkerState.DEAD.value();",
-                            "placed on a worker that is not there",
+                            "placed on a worker that is not active",
                             random(7, 1400)),
                     ofHeart(
                             "frees the slots of a worker that is lost",
@@ -198,7 +198,7 @@ final class SlotMutants {
                             "Sweeps",
                             "if (workers.get(worker, WorkerTable.RELEASE_AT_ONCE) == 1) {",
                             "if (slot != NONE) {",
-                            "let go without an event of its worker",
+                            "released without an event of its worker",
                             scenario("a payload under way to a worker that is cut off")),
                     ofHeart(
                             "judges what a report could not know of",
@@ -207,7 +207,7 @@ final class SlotMutants {
                             "if (sandboxes.startCommand(sandbox) > workers.get(ofWorker, "
                                     + "WorkerTable.REPORT_LAST_COMMAND)) {",
                             "if (sandboxes.startCommand(sandbox) < 0) {",
-                            "forgotten, and",
+                            "forgot a sandbox although",
                             scenario("a start that crosses a report")),
                     ofHeart(
                             "takes memory for free before the sandbox is gone",
@@ -220,7 +220,7 @@ final class SlotMutants {
                                     + "WorkerTable.STOPPING_MB, -table.get(sandbox, "
                                     + "SandboxTable.MEMORY_MB)); table.set(sandbox, "
                                     + "SandboxTable.MEMORY_MB, 0);",
-                            "MB and room for",
+                            "MB, but has capacity only for",
                             random(2, 1100)),
                     ofHeart(
                             "decides by what is no state",

@@ -23,7 +23,7 @@ final class StreamMutants {
                                     + "WorkerTable.LAST_COMMAND_ISSUED)",
                             "if (lastApplied > workers.get(worker, "
                                     + "WorkerTable.LAST_COMMAND_ISSUED)",
-                            "without reason .*worker .* ack ",
+                            "unexpected .*worker .* ack ",
                             scenario("messages of a former session").withTwin()),
                     ofHeart(
                             "believes a former session of a client",
@@ -49,7 +49,7 @@ final class StreamMutants {
                             "WorkerReports",
                             "> workers.get(ofWorker, WorkerTable.REPORT_LAST_COMMAND)) {",
                             "> workers.get(ofWorker, WorkerTable.REPORT_LAST_EVENT)) {",
-                            "forgotten, and",
+                            "forgot a sandbox although",
                             scenario("a start that crosses a report")),
                     ofHeart(
                             "loses deadlines",
@@ -66,7 +66,7 @@ final class StreamMutants {
                             "state/DeadlineQueue",
                             "if (earliest > nowNs) {",
                             "if (earliest - 500_000_000L > nowNs) {",
-                            "without reason .*revoke ",
+                            "unexpected .*revoke ",
                             scenario("a payload under way to a worker that is cut off").withTwin()),
                     ofHeart(
                             "runs the version before",
@@ -86,7 +86,7 @@ final class StreamMutants {
                                     + "functions.get(function, FunctionTable.KEEP_ALIVE_NS);",
                             "return sandboxes.get(sandbox, SandboxTable.SINCE_NS) + "
                                     + "functions.get(function, FunctionTable.KEEP_ALIVE_NS) / 2;",
-                            "an idle sandbox is stopped for nobody",
+                            "an idle sandbox is stopped although no function",
                             scenario("nothing to do for a while").withTwin()));
 
     static List<Mutant> all() {

@@ -49,7 +49,7 @@ final class TransferMutants {
                             "PayloadReceiver",
                             "if (arrival.isWhole()) {",
                             "if (fresh > 0) {",
-                            "payload that is not whole",
+                            "runs an incomplete payload",
                             scenario("a slow payload")),
                     ofWorker(
                             "transfer: forgets a payload that was cut",

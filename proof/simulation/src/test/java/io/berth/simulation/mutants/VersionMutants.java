@@ -51,7 +51,7 @@ final class VersionMutants {
                         "Versions",
                         "|| core.aliases.leadTo(version)",
                         "",
-                        "deleted under an alias",
+                        "deleted while an alias points to it",
                         random(132, 2_000)),
                 ofHeart(
                         "versions: an alias is not rolled back",
@@ -59,7 +59,7 @@ final class VersionMutants {
                         "Aliases",
                         "return point(alias, former(alias));",
                         "return RejectReason.NONE;",
-                        "leads to",
+                        "resolves to",
                         random(135, 2_000)));
     }
 }

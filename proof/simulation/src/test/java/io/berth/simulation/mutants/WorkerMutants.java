@@ -19,7 +19,7 @@ final class WorkerMutants {
                             "lastSent = acknowledged; rewoundAtNumber",
                             "lastSent = acknowledged; if (lastAdded - acknowledged > 1) { "
                                     + "acknowledged++; lastSent++; } rewoundAtNumber",
-                            "waited in vain for everything to end",
+                            "timed out waiting for everything to end",
                             random(2, 2000)),
                     ofWorker(
                             "revokes what has begun",
@@ -44,7 +44,7 @@ final class WorkerMutants {
                             "SandboxSupervisor",
                             "deadlines.set(slot, nowNs + run.timeoutNs());",
                             "",
-                            "run past its time limit",
+                            "run past its timeout",
                             scenario("runs past their time limit")),
                     ofWorker(
                             "says that a run completed which it has cancelled",
@@ -61,7 +61,7 @@ final class WorkerMutants {
                             "runtime.interrupt(slot.sandbox.id, slot.index, slot.runningToken);",
                             "runtime.interrupt(slot.sandbox.id, slot.index, slot.runningToken); "
                                     + "end(nowNs, slot, false, KeptResult.EMPTY);",
-                            "whose slot was let go",
+                            "whose slot was released",
                             scenario("runs past their time limit")),
                     ofWorker(
                             "never lets its lease end",
@@ -89,7 +89,7 @@ final class WorkerMutants {
                             "ReportSender",
                             "for (int i = 0, size = table.size(); i < size; i++) {",
                             "for (int i = 1, size = table.size(); i < size; i++) {",
-                            "lost by a report although",
+                            "a report marked a run as lost although",
                             scenario("a start that crosses a report")),
                     ofWorker(
                             "begins an older token",
@@ -121,7 +121,7 @@ final class WorkerMutants {
                             "RunAdmission",
                             "return !isWhole(run, input.open == null ? 0 : input.open.transferLength()) || run.token() == 0",
                             "return run.token() == 0",
-                            "its payload is not whole",
+                            "its payload is incomplete",
                             scenario("a payload that is cut short")));
 
     static List<Mutant> all() {
