@@ -414,7 +414,7 @@ public class AdminSession implements AutoCloseable {
 
     /** Makes all nodes publish their state digests at one log position. Returns the leader's. */
     public DigestMarkInfo markDigest() {
-        return asking("mark the digest", client::markDigest);
+        return asking("compare the nodes' state", client::markDigest);
     }
 
     /** Returns the cluster epoch and any evidence that the state has regressed. */

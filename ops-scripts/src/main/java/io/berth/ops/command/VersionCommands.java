@@ -326,8 +326,8 @@ final class VersionCommands {
             cell.changeVersions("roll back " + title(read), it -> it.rollBack(read, target));
             out.println(
                     title(read)
-                            + " runs what "
-                            + (to == null ? "it ran before" : read.nameOf(to) + " runs"));
+                            + " is rolled back to "
+                            + (to == null ? "its previous revision" : "version " + to));
             FunctionText.changes(
                             before,
                             cell.describeFunction(read.tenant(), read.name()),
@@ -346,8 +346,8 @@ final class VersionCommands {
                                     + jar
                                     + " was overwritten; restore the previous jar first");
                 }
-            } catch (final IOException
-                    | InvalidPathException ignored) { // The jar may exist only on the workers.
+            } catch (final IOException | InvalidPathException ignored) {
+                // The jar may exist only on the workers.
             }
         }
     }

@@ -370,9 +370,8 @@ final class CallBook {
         for (final CallState call : numbers(source).open.values()) {
             orphans++;
             call.orphan = true;
-            call.answered =
-                    CallEnd.UNKNOWN; // A payload that was already sent may still start, but only
-            // once.
+            // A payload that was already sent may still start, but only once.
+            call.answered = CallEnd.UNKNOWN;
             forgetWhatIsOver(call);
         }
         numbers(source).open.clear();

@@ -126,10 +126,8 @@ public final class HistoryReader implements AutoCloseable {
         final int at = buffer.position();
         final int code = buffer.getInt(at + HistoryLayout.KIND_OFFSET);
         if (code == 0) {
-            readPosition -=
-                    buffer
-                            .remaining(); // Discard the buffer, so that the next call rereads this
-                                          // record once it is written.
+            // Discard the buffer, so that the next call rereads this record once it is written.
+            readPosition -= buffer.remaining();
             buffer.limit(0).position(0);
             return false;
         }

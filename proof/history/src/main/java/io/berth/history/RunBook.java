@@ -224,8 +224,8 @@ final class RunBook {
             run.attempt.run = run;
         }
         final Run other = open.put(run.token, run);
-        if (other != null) { // The overlap was already reported as a violation, so ignore the other
-            // run's end record.
+        if (other != null) {
+            // The overlap was already reported, so ignore the other run's end record.
             repeated.add(other.token);
             limits.over(other);
         }

@@ -93,7 +93,7 @@ class VersionsTest {
         berth(0, "publish @", "leave that file as it is");
         berth(1, "rollback @", "was overwritten");
         Files.writeString(jar, "first");
-        berth(0, "rollback @", "runs what it ran before");
+        berth(0, "rollback @", "is rolled back to its previous revision");
     }
 
     private InvocationResult call() {

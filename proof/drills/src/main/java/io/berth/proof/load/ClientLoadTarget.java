@@ -152,11 +152,8 @@ public final class ClientLoadTarget implements LoadTarget {
     /** Reuses finished calls with large payloads, to avoid excessive garbage collection. */
     private SyntheticCall newCall(final int index, final long runNs) {
         if (hasTransfers && index % 10 == 0) {
-            final SyntheticCall large =
-                    new SyntheticCall(
-                            index, runNs,
-                            300_000); // Started streams are never retried, so calls that drills
-                                      // expect to be retried use none.
+            final SyntheticCall large = new SyntheticCall(index, runNs, 300_000);
+            // A stream that has started is never retried, so retryable calls use none.
             large.streamed = index % 20 == 0 && !safeToRepeat ? new StreamHash() : null;
             return large;
         }
