@@ -83,8 +83,8 @@ final class Bookings {
         booking.occupiedAtRoundNs = 0;
         load.bookingChanged(booking);
         booking.longestNs = BookingMark.durationNs(run.payloadLength());
-        lookedNs = open.isEmpty() ? nowNs : lookedNs; // 0 is no valid default: the clock's origin
-        // is arbitrary
+        // The clock's origin is arbitrary, so 0 is not a valid default.
+        lookedNs = open.isEmpty() ? nowNs : lookedNs;
         booking.openIndex = open.size();
         open.add(booking);
         registration.counts.bookingsHeld++;
