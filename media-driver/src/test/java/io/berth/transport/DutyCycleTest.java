@@ -97,9 +97,7 @@ class DutyCycleTest implements DutyCycle.Duty {
         for (int i = 0; i < 100; i++) {
             assertSame(borrower, runnerOfJobFrom(loop));
             assertSame(borrower, receiverOfDatagram());
-            // Without an idle turn in between, the loop would hand over after MAX_TURNS.
-            loop.submit(() -> {}).get();
-            loop.submit(() -> {}).get();
+            awaitIdleTurn();
         }
     }
 
@@ -169,6 +167,7 @@ class DutyCycleTest implements DutyCycle.Duty {
         for (int i = 0; i < 20; i++) {
             nowNs.addAndGet(DutyCycle.LOAN_NS / 4);
             assertSame(borrower, runnerOfJobFrom(loop));
+            awaitIdleTurn();
         }
     }
 
@@ -312,11 +311,15 @@ class DutyCycleTest implements DutyCycle.Duty {
         return ManagementFactory.getThreadMXBean().getThreadInfo(own.getId()).getWaitedCount();
     }
 
+    /** Without an idle turn between its jobs, the loop hands the cycle back after MAX_TURNS. */
+    private void awaitIdleTurn() throws Exception {
+        loop.submit(() -> {}).get();
+        loop.submit(() -> {}).get();
+    }
+
     private void blockLoop() throws Exception {
         final CompletableFuture<Void> blocked = new CompletableFuture<>();
-        // The turn that follows one with work is a task too, and has to come first.
-        loop.submit(() -> {}).get();
-        loop.submit(() -> {}).get();
+        awaitIdleTurn();
         loop.execute(
                 () -> {
                     blocked.complete(null);
