@@ -249,7 +249,8 @@ final class VersionCommands {
     @Command(
             name = "rollback",
             description = {
-                "Rolls a function back to the code, memory and timeout of its previous revision. Its other limits are kept.",
+                "Rolls a function back to its previous revision. That restores its code, memory, timeout, calls per sandbox,"
+                        + " expected start-up and labels, and keeps its other limits.",
                 "Rolls an alias back to the last version that received all its calls."
             })
     static final class RollbackCommand extends CellCommand implements ChangesCell {

@@ -59,7 +59,7 @@ final class Bootstraps {
                             InvocationContext.class);
             default ->
                     throw new IllegalArgumentException(
-                            "there is no bootstrap for the runtime " + runtime.text());
+                            "a function of runtime " + runtime.text() + " has its own bootstrap");
         }
         try (Stream<Path> files = Files.walk(directory)) { // functions may run as another user
             for (final Path file : files.toList()) {

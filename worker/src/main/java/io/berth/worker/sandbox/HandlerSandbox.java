@@ -112,7 +112,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         return Arrays.stream(slots).anyMatch(slot -> slot.running != null);
     }
 
-    // ---- the meter's thread
+    // ---- called on LoadMeter's thread, which samples CPU use
 
     @Override
     public synchronized boolean isActive() {

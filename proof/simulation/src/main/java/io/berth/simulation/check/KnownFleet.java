@@ -27,7 +27,10 @@ public final class KnownFleet {
     /** Incarnations that were replaced, sent Goodbye or were forgotten by an operator. */
     private final Set<Long> over = new HashSet<>();
 
-    /** By incarnation, for how many more entries its last report may still be processed. */
+    /**
+     * The balancer may need several Raft log entries to process a worker's report. This maps each
+     * worker incarnation to the number of entries that its last report may still take.
+     */
     private final Map<Long, Integer> reported = new HashMap<>();
 
     private final Set<Long> saidDraining = new HashSet<>();
