@@ -109,14 +109,14 @@ public record SimulationHistory(
         private Object value(final String name) {
             final Object value = map.get(name);
             if (value == null) {
-                throw new IllegalArgumentException("no history: " + name + " is missing");
+                throw new IllegalArgumentException("not a history: " + name + " is missing");
             }
             return value;
         }
 
         private static IllegalArgumentException wrong(final String name, final Object value) {
             return new IllegalArgumentException(
-                    "no history: " + name + " can't be " + abbreviated(String.valueOf(value)));
+                    "not a history: " + name + " can't be " + abbreviated(String.valueOf(value)));
         }
 
         private static String abbreviated(final String text) {

@@ -58,10 +58,10 @@ class HistoryShrinkerTest {
                     .contains(name)) {
                 assertEquals(false, SimulationHistory.ofMap(cut).toMap().get(name));
             } else {
-                assertSays(cut, "no history: " + name + " is missing");
+                assertSays(cut, "not a history: " + name + " is missing");
             }
             cut.put(name, List.of(List.of(1)));
-            assertSays(cut, "no history: " + name + " can't be ");
+            assertSays(cut, "not a history: " + name + " can't be ");
         }
     }
 
