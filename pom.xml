@@ -268,6 +268,24 @@
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration><excludedGroups>concurrent</excludedGroups></configuration>
+              </execution>
+              <execution>
+                <!-- These classes assert nothing about time, so two run at once. FreePorts gives each JVM its own block of ports. -->
+                <id>concurrent</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>long &amp; concurrent</groups>
+                  <forkCount>2</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
             <executions>
               <execution>

@@ -54,21 +54,6 @@
                 <io.berth.class.archive>${berth.class.archive}</io.berth.class.archive>
               </systemPropertyVariables>
             </configuration>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration><excludedGroups>concurrent</excludedGroups></configuration>
-              </execution>
-              <execution>
-                <!-- These classes judge no times, so two run at once. FreePorts gives each JVM its own block of ports. -->
-                <id>concurrent</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <groups>long &amp; concurrent</groups>
-                  <forkCount>2</forkCount>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -18,12 +18,15 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The arrows between heart, clustered service and node, and what heart and adapter may see (rule
  * 36).
  */
+@Tag("long")
+@Tag("concurrent")
 class ClusterLayerTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter()

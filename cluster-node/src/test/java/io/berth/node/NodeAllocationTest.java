@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * for each cycle, as an iterator, would be hundreds of kilobytes.
  */
 @Timeout(60)
+@Tag("long")
 class NodeAllocationTest {
     private static final int SECONDS = 3;
     private static final long MAX_BYTES_PER_SECOND = 40_000;

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Properties;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +125,7 @@ class NodeLauncherTest {
         assertOneLine("is not writable");
     }
 
+    @Tag("long")
     @Test
     void shouldRefuseASecondNodeRestartAfterAKillAndEndGracefullyOnRequest() throws Exception {
         final Path file = cell.write(properties);

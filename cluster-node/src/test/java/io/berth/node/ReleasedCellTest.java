@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** Starts a real node: only Aeron says what it thinks of the versions in a log and a snapshot. */
 @Timeout(120)
+@Tag("long")
 class ReleasedCellTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
 

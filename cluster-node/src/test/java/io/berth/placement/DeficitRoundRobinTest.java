@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.placement.SharedCell.Load;
 import io.berth.placement.state.TenantTable;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What tenants get of room that all of them wait for: deficit round robin by weight. */
+@Tag("long")
+@Tag("concurrent")
 class DeficitRoundRobinTest {
     /**
      * Over any interval in which two tenants stay backlogged, what they were served by weight

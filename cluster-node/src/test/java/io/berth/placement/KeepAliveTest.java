@@ -13,8 +13,11 @@ import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.SandboxKind;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
+@Tag("concurrent")
 class KeepAliveTest {
     private static final long MS = Cell.MS;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * as the original.
  */
 @Tag("long")
+@Tag("concurrent")
 class RandomCommandsTest {
     private static final int COMMANDS = 8_000;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** What one entry does is bounded by counts, and all of it is done in the end (rule 34). */
 @Tag("long")
+@Tag("concurrent")
 class StepBudgetTest {
     /** Of all parts of an entry, each of which may overdraw by one thing of at most 34 steps. */
     private static final int MAX_STEPS =

@@ -28,12 +28,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Calls, bookings and changes of versions in random order, judged by what the state machine says
  * alone. More seeds: {@code -Dberth.versions.seeds=N}.
  */
+@Tag("long")
+@Tag("concurrent")
 class VersionLimitsPropertyTest {
     private static final int STEPS = 400;
 

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class CommandLineTest {
         assertEquals(places.stream().filter(place -> place > 0).sorted().toList(), places, out);
     }
 
+    @Tag("long")
     @Test
     void shouldParseEveryExample() {
         for (final String example : HelpPage.EXAMPLES.lines().toList()) {

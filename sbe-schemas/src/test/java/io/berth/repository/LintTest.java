@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code config/lint}: what spotless, checkstyle and the compiler do for Java, for the rest. */
 @EnabledOnOs(OS.LINUX)
 @Tag("long")
+@Tag("concurrent")
 class LintTest {
     private static final int NOT_INSTALLED = 77;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The hygiene of every file that the repository tracks. */
 @Tag("long")
+@Tag("concurrent")
 class RepositoryTidyTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final long MAX_BYTES = 500_000;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("concurrent")
 class CppRoundTripTest {
     private static final String COMPILER = "g++";
     private static final int COMPILE_LIMIT_S = 240;

@@ -11,10 +11,12 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("concurrent")
 class StructureCheckTest {
     private static final int ROUNDS = 40;
 
@@ -53,6 +55,7 @@ class StructureCheckTest {
                                         .map(message -> new Case(schema, message)));
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("everyMessage")
     void shouldAcceptAnyValuesAndLetTheDecoderWalkThem(final Case any) {
@@ -84,6 +87,7 @@ class StructureCheckTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("everyMessage")
     void shouldNotLetTheDecoderThrowWhateverBytesPass(final Case any) {

@@ -39,6 +39,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files are written by openssl. */
 @Timeout(60)
+@Tag("long")
 class TlsTest {
     private static final String OPENSSL = "/usr/bin/openssl";
     private static final String ASK = request("GET /base", "", "Host: localhost");

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every target over all that is kept for it, and over random changes of that: at most {@code
  * -Dfuzz.inputs} of them and {@code -Dfuzz.millis}, from {@code -Dfuzz.seed}, which is printed.
  */
+@Tag("long")
 class CorpusTest {
     private static final long SEED = Long.getLong("fuzz.seed", 1);
     private static final long INPUTS = Long.getLong("fuzz.inputs", 20_000);
@@ -30,7 +31,6 @@ class CorpusTest {
                 new InputRunner(target.target(), LIMIT_NS, MAX_ALLOCATED).run(kept.iterator()));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @EnumSource(Targets.class)
     void shouldBearRandomChangesOfWhatIsKept(final Targets target) {

@@ -209,6 +209,7 @@ class SimulationTest {
         assertTrue(new Simulation(settings).run().entries() >= entries, what);
     }
 
+    @Tag("long")
     @Test
     void shouldDoTheSameAgainWithTheSameSeed() {
         final SimulationSettings settings = SimulationSettings.withSeed(42).withEntries(1_500);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The arrows of docs/architecture.md: they go one way, and what is pure stays pure. */
 @Tag("long")
+@Tag("concurrent")
 class LayersTest {
     private static final JavaClasses BERTH =
             new ClassFileImporter()

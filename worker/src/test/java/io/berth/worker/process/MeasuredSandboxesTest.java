@@ -11,9 +11,11 @@ import io.berth.worker.protocol.LoadListener;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The meter with real functions, which compute for a given amount of CPU time. */
+@Tag("long")
 class MeasuredSandboxesTest extends RealProcesses implements LoadListener {
     private static final long MS = 1_000_000;
     private static final String PYTHON =

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("concurrent")
 class SimulateCommandTest {
     private static final List<String> KEYS =
             List.of(

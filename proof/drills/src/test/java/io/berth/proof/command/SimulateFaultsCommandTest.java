@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("long")
+@Tag("concurrent")
 class SimulateFaultsCommandTest {
     @TempDir private Path directory;
 

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plants violations: a checker that can't fail shows nothing. */
@@ -43,6 +44,7 @@ class CheckerTest {
         assertFound(ContractTampering::ignoringReservations, "function limit");
     }
 
+    @Tag("long")
     @Test
     void shouldFindATenantLimitThatIsIgnored() {
         assertFound(IgnoresTenantLimits::new, "of tenant");
