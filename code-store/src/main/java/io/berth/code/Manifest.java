@@ -33,7 +33,8 @@ public record Manifest(
         long archiveBytes,
         String handler,
         Map<String, String> environment,
-        Map<String, String> attributes) {
+        Map<String, String> attributes,
+        SandboxOptions options) {
     /** The maximum size of a manifest or any other document in the code store. */
     public static final int MAX_BYTES = 256 << 10;
 
@@ -61,6 +62,32 @@ public record Manifest(
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
         attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
         checkEnvironment(environment);
+    }
+
+    /** Creates the manifest of new code with default options. */
+    public Manifest(
+            final String tenant,
+            final FunctionRuntime runtime,
+            final String archive,
+            final long archiveBytes,
+            final String handler,
+            final Map<String, String> environment,
+            final Map<String, String> attributes) {
+        this(
+                tenant,
+                runtime,
+                archive,
+                archiveBytes,
+                handler,
+                environment,
+                attributes,
+                SandboxOptions.DEFAULTS);
+    }
+
+    /** Returns a copy with other options. */
+    public Manifest with(final SandboxOptions other) {
+        return new Manifest(
+                tenant, runtime, archive, archiveBytes, handler, environment, attributes, other);
     }
 
     /** Whether this is a valid name for an environment variable. */
@@ -116,6 +143,7 @@ public record Manifest(
             json.writeStringField("handler", handler);
             write(json, VARIABLE, environment);
             write(json, ATTRIBUTE, attributes);
+            write(json, "", options.toFields());
             json.writeEndObject();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
@@ -134,7 +162,8 @@ public record Manifest(
                     Long.parseLong(fields.get("archiveBytes")),
                     fields.getOrDefault("handler", ""),
                     under(VARIABLE, fields),
-                    under(ATTRIBUTE, fields));
+                    under(ATTRIBUTE, fields),
+                    SandboxOptions.of(fields));
         } catch (final IllegalArgumentException e) {
             throw new IOException("this version of Berth cannot read the function's manifest", e);
         }
