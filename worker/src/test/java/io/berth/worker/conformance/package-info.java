@@ -1,0 +1,2 @@
+/** Compares Berth's bootstraps with recordings of AWS's runtime clients. */
+package io.berth.worker.conformance;
