@@ -56,7 +56,7 @@ final class ElectionWatch {
      * Returns whether the election has made no progress for longer than the limit.
      *
      * @param entries the service's applied entries. They count as progress because the commit
-     *     position stands still while a slow service catches up with a replay.
+     *     position stalls while a slow service catches up with a replay.
      */
     boolean isStuck(
             final long nowNs,
