@@ -4,12 +4,28 @@ import io.berth.client.FunctionSettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.LabelText;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Deploys code in the required order: store it on the nodes, then refer to it in settings. */
 public final class Deployment {
     private Deployment() {}
+
+    /** Stores a function that runs on any worker with its runtime, whatever the version. */
+    public static FunctionSettings store(
+            final CodeClient nodes,
+            final FunctionSettings settings,
+            final Manifest manifest,
+            final Archive archive)
+            throws IOException {
+        return store(
+                nodes,
+                settings,
+                manifest,
+                archive,
+                RuntimeChoice.among(settings.labels(), manifest, List.of()));
+    }
 
     /**
      * Stores the archive and the manifest on a majority of nodes.
@@ -22,13 +38,14 @@ public final class Deployment {
             final CodeClient nodes,
             final FunctionSettings settings,
             final Manifest manifest,
-            final Archive archive)
+            final Archive archive,
+            final RuntimeChoice choice)
             throws IOException {
         if (!manifest.tenant().equals(settings.tenant())
                 || archive != null && !archive.digest().equals(manifest.archive())) {
             throw new IllegalArgumentException("the manifest names another tenant or archive");
         }
-        final String labels = labels(settings, Stream.of(manifest.runtime().label()));
+        final String labels = labels(settings, choice.labels().stream());
         if (archive != null) {
             nodes.put(settings.tenant(), archive);
         }
@@ -41,16 +58,19 @@ public final class Deployment {
                 });
     }
 
-    /** Returns the settings with the runtime label of {@code former}, for unchanged code. */
+    /** Returns the settings with the runtime labels of {@code former}, for unchanged code. */
     public static FunctionSettings withRuntimeOf(
             final FunctionSettings former, final FunctionSettings settings) {
-        final String labels = labels(settings, labelsOf(former).filter(Deployment::isOfRuntime));
+        final String labels = labels(settings, labelsOf(former).filter(RuntimeLabels::isAutomatic));
         return settings.with(s -> s.labels = labels);
     }
 
     private static String labels(final FunctionSettings settings, final Stream<String> ofRuntime) {
         final String labels =
-                Stream.concat(labelsOf(settings).filter(label -> !isOfRuntime(label)), ofRuntime)
+                Stream.concat(
+                                labelsOf(settings)
+                                        .filter(label -> !RuntimeLabels.isAutomatic(label)),
+                                ofRuntime)
                         .collect(Collectors.joining(","));
         if (!LabelText.isValid(labels)) {
             throw new BadCode("including its runtime label, a function may have " + LabelText.RULE);
@@ -59,12 +79,6 @@ public final class Deployment {
     }
 
     private static Stream<String> labelsOf(final FunctionSettings settings) {
-        return Stream.of(settings.labels().split(",")).filter(label -> !label.isEmpty());
-    }
-
-    private static boolean isOfRuntime(final String label) {
-        return Stream.of(FunctionRuntime.values())
-                .map(FunctionRuntime::label)
-                .anyMatch(label::equals);
+        return RuntimeChoice.split(settings.labels());
     }
 }

@@ -14,6 +14,12 @@ public final class LabelText {
             "at most 16 labels of 1 to 32 characters a-z 0-9 . _ = / -, separated by commas,"
                     + " together at most 400";
 
+    /**
+     * The prefix of the labels for versions and architectures. From feature level 3, a function
+     * requires them only while some worker has them.
+     */
+    public static final String PREFERRED = "runtime/";
+
     private static final Pattern LABEL = Pattern.compile("[a-z0-9._=/-]{1,32}");
 
     private LabelText() {}

@@ -21,6 +21,8 @@ public record EntryPoint(FunctionRuntime runtime, String handler) {
     Stream<String> files() {
         return switch (runtime) {
             case PROVIDED -> Stream.of(Archive.BOOTSTRAP);
+            case GO -> Stream.of(handler.replaceFirst("^\\./", ""));
+            case RUBY -> Stream.of(handler.replaceFirst("\\..*", "") + ".rb");
             case JAVA, HANDLER ->
                     Stream.of(handler.replaceFirst("::.*", "").replace('.', '/') + ".class");
             case PYTHON ->

@@ -51,7 +51,7 @@ public record Interpreter(Path program, List<Path> needs) {
                     case PYTHON -> python(program);
                     case NODE -> node(program);
                     case JAVA, HANDLER -> java(program);
-                    case PROVIDED ->
+                    default ->
                             throw new IllegalArgumentException(
                                     "the runtime provided has no interpreter");
                 };

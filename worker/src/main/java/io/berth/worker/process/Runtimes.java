@@ -121,7 +121,7 @@ final class Runtimes {
                         yield List.of(program, own.bootstrap.resolve(Bootstraps.NODE).toString());
                     }
                     case JAVA, HANDLER -> java(spec, manifest, own, heapMb);
-                    case PROVIDED -> throw new IllegalStateException("it runs its own bootstrap");
+                    default -> throw new IOException("this worker cannot run " + runtime.text());
                 };
         final List<Path> readOnly = new ArrayList<>(own.interpreter.needs());
         readOnly.add(own.bootstrap);

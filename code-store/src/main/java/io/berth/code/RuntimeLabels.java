@@ -1,0 +1,37 @@
+package io.berth.code;
+
+import io.berth.wire.LabelText;
+import java.util.stream.Stream;
+
+/** The labels by which workers say what they can run, apart from {@link FunctionRuntime#label}. */
+public final class RuntimeLabels {
+    /** Marks a worker of release 0.3 or later, which applies all of {@link SandboxOptions}. */
+    public static final String LEVEL = "runtime.level=3";
+
+    /** Lambda's name for x86-64. */
+    public static final String X86 = "x86_64";
+
+    /** Lambda's name for 64-bit Arm. */
+    public static final String ARM = "arm64";
+
+    private RuntimeLabels() {}
+
+    /** Returns the label of an interpreter's version, such as {@code runtime/python3.12}. */
+    public static String ofVersion(final FunctionRuntime runtime, final String version) {
+        return LabelText.PREFERRED + runtime.nameOf(version);
+    }
+
+    /** Returns the label of {@link #X86} or {@link #ARM}. */
+    public static String ofArchitecture(final String architecture) {
+        return LabelText.PREFERRED + architecture;
+    }
+
+    /** Returns whether Berth sets this label, as opposed to the operator. */
+    static boolean isAutomatic(final String label) {
+        return label.equals(LEVEL)
+                || label.startsWith(LabelText.PREFERRED)
+                || Stream.of(FunctionRuntime.values())
+                        .map(FunctionRuntime::label)
+                        .anyMatch(label::equals);
+    }
+}
