@@ -24,8 +24,11 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /** A zip or jar that is within the size limits and safe to unpack. Its file must not change. */
 public final class Archive {
-    /** The maximum size of the zip file. */
+    /** The maximum size of a zip in Lambda's API, and in releases 0.1 and 0.2. */
     public static final long MAX_BYTES = 50L << 20;
+
+    /** The maximum size of any zip: the unpacked limit, with room for names and headers. */
+    public static final long MAX_STORED_BYTES = 300L << 20;
 
     /** The maximum total size of the unpacked files. */
     public static final long MAX_UNPACKED_BYTES = 250L << 20;
@@ -45,6 +48,7 @@ public final class Archive {
     private final Path file;
     private final String digest;
     private final long bytes;
+    private final long unpackedBytes;
     private final List<String> names;
 
     /** Reserves disk space before anything is unpacked, or throws if there is too little. */
@@ -56,6 +60,7 @@ public final class Archive {
         this.file = file;
         digest = Sha256.of(file);
         bytes = Files.size(file);
+        unpackedBytes = layout.bytes();
         names =
                 Stream.concat(layout.files.keySet().stream(), layout.links.keySet().stream())
                         .sorted()
@@ -95,6 +100,11 @@ public final class Archive {
         return bytes;
     }
 
+    /** Returns the total size of the unpacked files. */
+    public long unpackedBytes() {
+        return unpackedBytes;
+    }
+
     /** Returns the sorted paths of the archive's files and links. */
     public List<String> names() {
         return names;
@@ -119,17 +129,17 @@ public final class Archive {
      * Unpacks a zip into a new, world-readable directory. Only the executable bit of each file mode
      * is kept. After a failure, the caller must delete the directory.
      *
+     * @return the total size of the unpacked files.
      * @throws BadCode if the file is not valid function code.
      */
-    public static void unpack(final Path file, final Path directory, final Room room)
+    public static long unpack(final Path file, final Path directory, final Room room)
             throws IOException {
         try (ZipFile zip = open(file)) {
             final ZipLayout layout = new ZipLayout(zip);
             room.reserve(layout.diskBytes());
-            Files.setPosixFilePermissions(Files.createDirectory(directory), EXECUTABLE);
+            FileTrees.createReadable(directory);
             for (final String name : layout.directories) {
-                Files.setPosixFilePermissions(
-                        Files.createDirectory(directory.resolve(Utf8Paths.of(name))), EXECUTABLE);
+                FileTrees.createReadable(directory.resolve(Utf8Paths.of(name)));
             }
             for (final Map.Entry<String, ZipArchiveEntry> entry : layout.files.entrySet()) {
                 final Path target = directory.resolve(Utf8Paths.of(entry.getKey()));
@@ -147,6 +157,7 @@ public final class Archive {
                         directory.resolve(Utf8Paths.of(link.getKey())),
                         Utf8Paths.of(link.getValue()));
             }
+            return layout.bytes();
         }
     }
 

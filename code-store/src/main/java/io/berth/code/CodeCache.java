@@ -39,24 +39,70 @@ public final class CodeCache {
     // Guarded by this, which is never held during I/O. Both maps are in LRU order.
     private final Map<CodeKey, CompletableFuture<Manifest>> manifests =
             new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<CodeKey, Tree> trees = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Object, Tree> trees = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** A sandbox's handle on cached code. The directory is not evicted until this is closed. */
+    /** A sandbox's handle on cached code. Its directories are not evicted until this is closed. */
     public final class Code implements AutoCloseable {
         private final Manifest manifest;
-        private final Tree tree;
-        private final boolean isFirst;
-        private boolean isClosed;
+        private final List<Tree> held = new ArrayList<>();
+        private Tree own;
+        private Tree layers;
 
         private Code(final Manifest manifest) {
             this.manifest = manifest;
-            final CodeKey key = new CodeKey(manifest.tenant(), manifest.archive());
+        }
+
+        private void load() throws IOException {
+            own = unpacked(manifest.archive());
+            long unpackedBytes = own.unpackedBytes;
+            final List<Tree> parts = new ArrayList<>();
+            for (final Layer layer : manifest.options().layers()) {
+                try {
+                    layers = unpacked(layer.archive());
+                } catch (final IOException failed) {
+                    throw new IOException(
+                            "layer %s:%d: %s"
+                                    .formatted(layer.name(), layer.version(), failed.getMessage()),
+                            failed);
+                }
+                parts.add(layers);
+                unpackedBytes += layers.unpackedBytes;
+                if (unpackedBytes > Archive.MAX_UNPACKED_BYTES) {
+                    throw new IOException(
+                            "its code and layers together exceed %d MB when unpacked: remove a layer or files that it does not need"
+                                    .formatted(Archive.MAX_UNPACKED_BYTES >> 20));
+                }
+            }
+            if (parts.size() > 1) {
+                layers = use(parts, parts, tree -> merge(parts, tree));
+            }
+        }
+
+        private Tree unpacked(final String archive) throws IOException {
+            final CodeKey key = new CodeKey(manifest.tenant(), archive);
+            return use(key, List.of(), tree -> fetchAndUnpack(key, tree));
+        }
+
+        private Tree use(final Object key, final List<Tree> parts, final Writer writer)
+                throws IOException {
+            final boolean isFirst;
+            final Tree tree;
             synchronized (CodeCache.this) {
                 isFirst = !trees.containsKey(key);
-                tree = trees.computeIfAbsent(key, Tree::new);
-                tree.users++;
+                tree = trees.computeIfAbsent(key, absent -> new Tree(key, parts));
+                tree.count(1);
+                held.add(tree);
             }
+            if (isFirst) {
+                fill(tree.loaded, () -> write(tree, writer), () -> forget(tree));
+            }
+            if (!Files.isDirectory(await(tree.loaded)) && !isFirst) {
+                // The directory was deleted from outside while the worker was running.
+                forget(tree);
+                return use(key, parts, writer);
+            }
+            return tree;
         }
 
         public Manifest manifest() {
@@ -65,32 +111,59 @@ public final class CodeCache {
 
         /** Returns the code's directory, which sandboxes share and must not modify. */
         public Path directory() {
-            return tree.path;
+            return own.path;
+        }
+
+        /**
+         * Returns the merged layers, which sandboxes share and must not modify, or null if none.
+         */
+        public Path layers() {
+            return layers == null ? null : layers.path;
         }
 
         /** Releases the code for eviction, without doing I/O. */
         @Override
         public void close() {
             synchronized (CodeCache.this) {
-                if (!isClosed) {
-                    isClosed = true;
-                    tree.users--;
-                    trees.replace(tree.key, tree, tree); // marks it as recently used
-                }
+                held.forEach(tree -> tree.count(-1));
+                held.clear();
             }
         }
     }
 
-    /** One unpacked archive. Paths are never reused, so a deletion cannot race with a load. */
+    /** Creates the directory of a tree, and reserves its space. */
+    private interface Writer {
+        void write(Tree tree) throws IOException;
+    }
+
+    /**
+     * One unpacked archive, or several layers merged. Paths are never reused, so a deletion cannot
+     * race with a load.
+     */
     private final class Tree {
-        private final CodeKey key;
-        private final Path path = directory.resolve("code-" + UUID.randomUUID());
+        /** The archive's {@link CodeKey}, or the list of merged trees. */
+        private final Object key;
+
+        private final List<Tree> parts;
+        private final Path path = newPath();
         private final CompletableFuture<Path> loaded = new CompletableFuture<>();
+        private long unpackedBytes;
         private long size;
         private int users;
 
-        Tree(final CodeKey key) {
+        Tree(final Object key, final List<Tree> parts) {
             this.key = key;
+            this.parts = parts;
+        }
+
+        /**
+         * Adds or removes a user. The parts become more recently used than the merged tree, so it
+         * is evicted first. Otherwise its hard links would keep their files on the disk uncounted.
+         */
+        void count(final int change) {
+            users += change;
+            trees.replace(key, this, this);
+            parts.forEach(part -> part.count(change));
         }
     }
 
@@ -102,23 +175,21 @@ public final class CodeCache {
     }
 
     /**
-     * Returns a function's code, first fetching, verifying and unpacking it if it is not cached.
-     * Concurrent callers share one load.
+     * Returns a function's code and layers, first fetching, verifying and unpacking what is not
+     * cached. Concurrent callers share one load.
      *
      * @param digest the digest of the manifest.
      * @throws IOException with a one-line reason why the function cannot start.
      */
     public Code acquire(final String tenant, final String digest) throws IOException {
         final Code code = new Code(manifest(tenant, digest));
-        if (code.isFirst) {
-            fill(code.tree.loaded, () -> load(code.tree), () -> forget(code.tree));
+        try {
+            code.load();
+            return code;
+        } catch (final IOException | RuntimeException | Error failed) {
+            code.close();
+            throw failed;
         }
-        if (!Files.isDirectory(await(code.tree.loaded)) && !code.isFirst) {
-            // The directory was deleted from outside while the worker was running.
-            forget(code.tree);
-            return acquire(tenant, digest);
-        }
-        return code;
     }
 
     /** Returns the disk space that counts against the cache's limit. */
@@ -188,9 +259,17 @@ public final class CodeCache {
         }
     }
 
-    private Path load(final Tree tree) throws IOException {
+    private Path newPath() {
+        return directory.resolve("code-" + UUID.randomUUID());
+    }
+
+    private Path write(final Tree tree, final Writer writer) throws IOException {
+        boolean isWhole = false;
         try {
-            return fetchAndUnpack(tree);
+            prepare();
+            writer.write(tree);
+            isWhole = true;
+            return tree.path;
         } catch (final FileSystemException local) {
             // The disk may be smaller than the cache's limit. The next attempt then has more space.
             evictUnused();
@@ -200,32 +279,32 @@ public final class CodeCache {
                             + ": "
                             + FileTrees.reason(local),
                     local);
+        } finally {
+            if (!isWhole && Files.exists(tree.path)) {
+                FileTrees.delete(tree.path);
+            }
         }
     }
 
-    private Path fetchAndUnpack(final Tree tree) throws IOException {
-        prepare();
+    private void fetchAndUnpack(final CodeKey key, final Tree tree) throws IOException {
         final Path zip = Path.of(tree.path + ".zip");
-        boolean isWhole = false;
         loaders.acquireUninterruptibly();
         try {
-            source.download(tree.key.tenant(), tree.key.digest(), zip);
-            Archive.unpack(
-                    zip,
-                    tree.path,
-                    size -> {
-                        for (final Tree evicted : reserve(tree, size)) {
-                            FileTrees.delete(evicted.path);
-                        }
-                    });
-            isWhole = true;
-            return tree.path;
+            source.download(key.tenant(), key.digest(), zip);
+            tree.unpackedBytes = Archive.unpack(zip, tree.path, size -> makeRoom(tree, size));
         } finally {
             loaders.release();
             Files.deleteIfExists(zip);
-            if (!isWhole) {
-                FileTrees.delete(tree.path);
-            }
+        }
+    }
+
+    private void merge(final List<Tree> parts, final Tree tree) throws IOException {
+        makeRoom(tree, LayerMerge.merge(parts.stream().map(part -> part.path).toList(), tree.path));
+    }
+
+    private void makeRoom(final Tree tree, final long size) throws IOException {
+        for (final Tree evicted : reserve(tree, size)) {
+            FileTrees.delete(evicted.path);
         }
     }
 
@@ -262,7 +341,7 @@ public final class CodeCache {
                             .formatted(size >> 10, staying >> 10, mostBytes >> 10));
         }
         evicted.forEach(this::forget);
-        tree.size = size;
+        tree.size += size;
         bytes += size;
         return evicted;
     }

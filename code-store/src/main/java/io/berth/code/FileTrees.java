@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,6 +24,12 @@ public final class FileTrees {
             }
         }
         Files.deleteIfExists(path);
+    }
+
+    /** Creates a directory that sandboxes can read, whatever the process's umask is. */
+    static void createReadable(final Path directory) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /** Returns the entries of a directory, or an empty list if it does not exist. */

@@ -20,9 +20,11 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /** The unpacked layout of a zip, validated so that no entry escapes the target directory. */
 final class ZipLayout {
+    /** The space that is counted for each file, link and directory, besides its content. */
+    static final int BLOCK = 4_096;
+
     private static final int MAX_PATH_BYTES = 1_024;
     private static final int MAX_NAME_BYTES = 255;
-    private static final int BLOCK = 4_096;
 
     /** Limits the heap used by all paths together: one entry can imply hundreds of directories. */
     private static final int MAX_TEXT_BYTES = 16 << 20;
@@ -53,6 +55,11 @@ final class ZipLayout {
         if (files.isEmpty()) {
             throw new BadCode("the code has no file");
         }
+    }
+
+    /** Returns the total size of the files. */
+    long bytes() {
+        return bytes;
     }
 
     /** Returns an upper bound for the disk space of the unpacked files. */

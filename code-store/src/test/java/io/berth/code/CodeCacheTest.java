@@ -1,13 +1,17 @@
 package io.berth.code;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.Sha256;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,12 +70,116 @@ class CodeCacheTest implements CodeSource {
         return Sha256.of(bytes);
     }
 
-    private String deploy(final String entry) throws IOException {
-        return put(Zips.manifest("shop", put(Files.readAllBytes(Zips.of(dir, entry)))).toBytes());
+    private Layer layer(final Path zip) throws IOException {
+        return new Layer("tools", 1, put(Files.readAllBytes(zip)), Files.size(zip));
+    }
+
+    private Layer layer(final String... entries) throws IOException {
+        return layer(Zips.of(dir, entries));
+    }
+
+    private String deploy(final String entry, final Layer... layers) throws IOException {
+        final Manifest manifest =
+                Zips.manifest("shop", put(Files.readAllBytes(Zips.of(dir, entry))));
+        return put(
+                manifest.with(manifest.options().with(draft -> draft.layers = List.of(layers)))
+                        .toBytes());
     }
 
     private CodeCache.Code acquire(final String digest) throws IOException {
         return cache.acquire("shop", digest);
+    }
+
+    private static List<String> filesOf(final Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
+                    .map(file -> root.relativize(file) + (Files.isSymbolicLink(file) ? "@" : ""))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Test
+    void shouldUnpackALayerOnceAndLetLaterLayersOverrideIt() throws IOException {
+        cache = new CodeCache(dir.resolve("cache"), 1 << 20, this);
+        final Layer base = layer("lib/a", "bin/tool 644", "gone/file");
+        final Layer top = layer("lib/b", "bin/tool 755", "gone");
+
+        final Path alone = acquire(deploy("a", base)).layers();
+        final Path merged = acquire(deploy("b", base, top)).layers();
+
+        assertEquals(List.of("bin/tool", "gone", "lib/a", "lib/b"), filesOf(merged));
+        assertTrue(Files.isExecutable(merged.resolve("bin/tool")));
+        assertTrue(Files.isSameFile(alone.resolve("lib/a"), merged.resolve("lib/a")));
+        assertEquals(merged, acquire(deploy("c", base, top)).layers());
+        assertEquals(5, downloads.get());
+        assertEquals(
+                List.of("bin/tool", "gone/file", "lib/a", "lib/b"),
+                filesOf(acquire(deploy("d", top, base)).layers()));
+        assertNull(acquire(deploy("e")).layers());
+    }
+
+    @Test
+    void shouldNotLetALayerRedirectOrChangeTheFilesOfAnother() throws IOException {
+        cache = new CodeCache(dir.resolve("cache"), 1 << 20, this);
+        final Layer linking = layer("own/file", "lib -> own", "one -> own/file");
+        final Layer plain = layer("lib/file", "lib/more", "one");
+        final Path shared = acquire(deploy("a", linking)).layers();
+
+        assertEquals(
+                List.of("lib/file", "lib/more", "one", "own/file"),
+                filesOf(acquire(deploy("b", linking, plain)).layers()));
+        assertEquals(
+                List.of("lib@", "one@", "own/file"),
+                filesOf(acquire(deploy("c", plain, linking)).layers()));
+        assertEquals(
+                List.of("lib/last", "one@", "own/file"),
+                filesOf(acquire(deploy("d", plain, linking, layer("lib/last"))).layers()));
+        assertEquals(List.of("lib@", "one@", "own/file"), filesOf(shared));
+        assertEquals(
+                "layer tools:1: link 'up' leads out of the code, to ..: put a copy in its place",
+                assertThrows(IOException.class, () -> acquire(deploy("e", layer("f", "up -> .."))))
+                        .getMessage());
+    }
+
+    @Test
+    void shouldEvictMergedLayersBeforeTheirPartsAndReleaseAllAfterAFailure() throws IOException {
+        cache = new CodeCache(dir.resolve("cache"), 5 * ONE_FILE, this);
+        final CodeCache.Code code = acquire(deploy("a", layer("b"), layer("c")));
+        final String other = deploy("d", layer("e"));
+        assertThrows(IOException.class, () -> acquire(other));
+        code.close();
+
+        acquire(other).close();
+        acquire(deploy("f")).close();
+
+        assertFalse(Files.exists(code.layers()));
+        assertEquals(5 * ONE_FILE, cache.bytes());
+        assertEquals(5, FileTrees.list(dir.resolve("cache")).size());
+        assertThrows(IOException.class, () -> acquire(deploy("g", layer("h"), layer("../i"))));
+        cache.evictUnused();
+        assertEquals(0, cache.bytes());
+        assertEquals(List.of(), FileTrees.list(dir.resolve("cache")));
+    }
+
+    @Test
+    void shouldRefuseCodeAndLayersThatAreTooLargeTogether() throws IOException {
+        cache = new CodeCache(dir.resolve("cache"), 1 << 30, this);
+        try (RandomAccessFile file = new RandomAccessFile(dir.resolve("zeros").toFile(), "rw")) {
+            file.setLength(Archive.MAX_UNPACKED_BYTES / 5);
+        }
+        final Layer fifth =
+                layer(new SourceTree(dir.resolve("zeros")).pack(dir.resolve("zip")).file());
+
+        assertTrue(
+                assertThrows(
+                                IOException.class,
+                                () -> acquire(deploy("a", fifth, fifth, fifth, fifth, fifth)))
+                        .getMessage()
+                        .startsWith("its code and layers together exceed 250 MB"));
+        assertEquals(
+                List.of("zeros"),
+                filesOf(acquire(deploy("a", fifth, fifth, fifth, fifth)).layers()));
     }
 
     @Test
