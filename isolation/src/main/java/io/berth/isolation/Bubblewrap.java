@@ -53,7 +53,7 @@ final class Bubblewrap implements Confinement {
                 "--unshare-uts --hostname",
                 GuestFiles.HOST_NAME,
                 "--info-fd 3 --seccomp 4 --cap-drop ALL --chdir / --proc /proc --dev /dev",
-                Programs.line(mounts(files.of(spec, user, directory))),
+                Programs.line(mounts(files.of(spec, serial, user, directory))),
                 becomeUser.formatted(user),
                 "/bin/sh -s",
                 "3>" + Programs.quote(PidFile.in(directory).file()),
@@ -74,6 +74,7 @@ final class Bubblewrap implements Confinement {
                     switch (entry.type()) {
                         case READ_ONLY -> List.of("--ro-bind", entry.source().toString(), target);
                         case LINK -> List.of("--symlink", entry.source().toString(), target);
+                        case DIRECTORY -> List.of("--dir", target);
                         case SCRATCH ->
                                 List.of(
                                         "--perms",

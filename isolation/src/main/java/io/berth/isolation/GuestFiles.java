@@ -2,6 +2,7 @@ package io.berth.isolation;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -15,7 +16,15 @@ import java.util.stream.Stream;
 /** The file system of a guest: the host's programs and libraries, its code, and little else. */
 final class GuestFiles {
     static final String CODE = "/var/task";
+    static final String LAYERS = "/opt";
+    static final String RUNTIME = "/var/runtime";
     static final String HOST_NAME = "sandbox";
+
+    /** The name of the guest's user and group, as in Lambda. */
+    private static final String USER = "sbx_user1051";
+
+    /** Bounds the mounts of one guest, because each takes time and kernel memory. */
+    private static final int MAX_ENTRIES = 500;
 
     private static final long MAX_TMP_BYTES = 512L << 20;
     private static final List<String> SYSTEM =
@@ -63,6 +72,8 @@ final class GuestFiles {
     enum Type {
         READ_ONLY,
         LINK,
+        /** An empty directory, which is read-only like the root. */
+        DIRECTORY,
         /** A writable tmpfs. */
         SCRATCH,
         /** An empty directory that hides a host directory. */
@@ -106,7 +117,8 @@ final class GuestFiles {
      *
      * @param directory receives the files that are generated for this guest.
      */
-    List<Entry> of(final GuestSpec spec, final long user, final Path directory) throws IOException {
+    List<Entry> of(final GuestSpec spec, final long serial, final long user, final Path directory)
+            throws IOException {
         final List<Entry> entries = new ArrayList<>();
         // A tmpfs counts as memory. Cap it, so that filling it gives ENOSPC, not an OOM kill.
         entries.add(
@@ -127,7 +139,11 @@ final class GuestFiles {
             show(path, entries);
         }
         entries.add(Entry.readOnly(Path.of(CODE), spec.code()));
-        for (final Map.Entry<String, String> file : etc(user).entrySet()) {
+        if (spec.runtime() != null) {
+            entries.add(Entry.readOnly(Path.of(RUNTIME), spec.runtime()));
+        }
+        showLayers(spec.layers(), entries);
+        for (final Map.Entry<String, String> file : etc(serial, user).entrySet()) {
             final Path source =
                     Files.writeString(directory.resolve(file.getKey()), file.getValue());
             Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rw-r--r--"));
@@ -135,6 +151,44 @@ final class GuestFiles {
         }
         entries.sort(Comparator.comparing(Entry::target));
         return entries;
+    }
+
+    private static void showLayers(final Path layers, final List<Entry> entries)
+            throws IOException {
+        final Path target = Path.of(LAYERS);
+        final List<Path> taken = entries.stream().map(Entry::target).toList();
+        if (layers != null) {
+            showAround(taken, layers, target, entries);
+        } else if (!taken.contains(target)) {
+            entries.add(new Entry(Type.DIRECTORY, target, null, 0));
+        }
+    }
+
+    /**
+     * Shows a file or directory of the layers. A read-only mount has no room for the mount points
+     * of an interpreter from the host's /opt, so a directory above one is shown entry by entry.
+     */
+    private static void showAround(
+            final List<Path> taken, final Path source, final Path target, final List<Entry> entries)
+            throws IOException {
+        if (taken.stream().noneMatch(path -> path.startsWith(target))) {
+            // A link is recreated, because a mount would resolve it on the host.
+            entries.add(
+                    Files.isSymbolicLink(source)
+                            ? new Entry(Type.LINK, target, Files.readSymbolicLink(source), 0)
+                            : Entry.readOnly(target, source));
+        } else if (!taken.contains(target)
+                && Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)) {
+            for (final Path child : KernelFiles.list(source)) {
+                showAround(taken, child, target.resolve(child.getFileName()), entries);
+                if (entries.size() > MAX_ENTRIES) {
+                    throw new IOException(
+                            "its layers have too many files directly in "
+                                    + target
+                                    + ", which also holds the interpreter: move them into a directory, or install the interpreter elsewhere");
+                }
+            }
+        }
     }
 
     private void show(final Path path, final List<Entry> entries) throws IOException {
@@ -171,24 +225,28 @@ final class GuestFiles {
                 .isPresent();
     }
 
-    private static Map<String, String> etc(final long user) {
+    private static Map<String, String> etc(final long serial, final long user) {
         return Map.of(
-                "passwd", "sandbox:x:" + user + ":" + user + "::/tmp:/bin/sh\n",
-                "group", "sandbox:x:" + user + ":\n",
-                "nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n",
+                "passwd",
+                USER + ":x:" + user + ":" + user + "::/tmp:/bin/sh\nroot:x:0:0::/root:/bin/false\n",
+                "group",
+                USER + ":x:" + user + ":\nroot:x:0:\n",
+                "nsswitch.conf",
+                "passwd: files\ngroup: files\nhosts: files dns\n",
                 "hosts",
-                        "127.0.0.1 localhost "
-                                + HOST_NAME
-                                + "\n"
-                                + Family.IPV4.host
-                                + " host.berth.internal\n"
-                                + KernelFiles.read(Path.of("/etc/hosts"))
-                                + "\n",
+                "127.0.0.1 localhost\n%1$s %2$s %2$s.localdomain\n"
+                                .formatted(
+                                        Family.IPV4.guest((int) (serial % Network.MAX_GUESTS)),
+                                        HOST_NAME)
+                        + Family.IPV4.host
+                        + " host.berth.internal\n"
+                        + KernelFiles.read(Path.of("/etc/hosts"))
+                        + "\n",
                 "resolv.conf",
-                        KernelFiles.read(Path.of("/etc/resolv.conf"))
-                                        .replaceAll(
-                                                "(?m)^nameserver\\s+(127\\.\\S+|::1\\b)",
-                                                "nameserver " + Family.NAME_SERVER)
-                                + "\n");
+                KernelFiles.read(Path.of("/etc/resolv.conf"))
+                                .replaceAll(
+                                        "(?m)^nameserver\\s+(127\\.\\S+|::1\\b)",
+                                        "nameserver " + Family.NAME_SERVER)
+                        + "\n");
     }
 }

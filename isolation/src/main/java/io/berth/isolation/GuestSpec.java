@@ -13,9 +13,15 @@ import java.util.Map;
  * @param code the read-only working directory; see {@link Launcher#codePath}.
  * @param readOnly further files and directories, visible under their host paths. They and the code
  *     must be world-readable; their parent directories need not be.
- * @param memoryMb the memory limit, which also determines the CPU share and the size of /tmp.
+ * @param memoryMb the memory limit, which also determines the CPU share.
  * @param tenant any text. Guests with the same tenant split one CPU share.
  * @param function any text. Within a tenant, guests with the same function split one CPU share.
+ * @param layers the read-only content of /opt, or null for none; see {@link Launcher#layersPath}.
+ * @param tmpMb the size of /tmp. It is smaller on a host that must keep /tmp in memory.
+ * @param extensions programs that run beside the command, with paths as the guest sees them.
+ * @param runtime the read-only content of /var/runtime, or null for none; see {@link
+ *     Launcher#runtimePath}.
+ * @param keepsHostShell whether /bin/sh stays the host's shell instead of becoming bash.
  */
 public record GuestSpec(
         List<String> command,
@@ -24,12 +30,72 @@ public record GuestSpec(
         List<Path> readOnly,
         int memoryMb,
         String tenant,
-        String function) {
+        String function,
+        Path layers,
+        int tmpMb,
+        List<String> extensions,
+        Path runtime,
+        boolean keepsHostShell) {
+    /** The size of /tmp that launchers prepare in advance, which is Lambda's default. */
+    public static final int DEFAULT_TMP_MB = 512;
+
     public GuestSpec {
         command = List.copyOf(command);
         environment = Map.copyOf(environment);
         code = code.toAbsolutePath().normalize();
         readOnly = readOnly.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+        layers = layers == null ? null : layers.toAbsolutePath().normalize();
+        extensions = List.copyOf(extensions);
+        runtime = runtime == null ? null : runtime.toAbsolutePath().normalize();
+    }
+
+    /** Describes a guest without /var/runtime, whose /bin/sh is bash. */
+    public GuestSpec(
+            final List<String> command,
+            final Map<String, String> environment,
+            final Path code,
+            final List<Path> readOnly,
+            final int memoryMb,
+            final String tenant,
+            final String function,
+            final Path layers,
+            final int tmpMb,
+            final List<String> extensions) {
+        this(
+                command,
+                environment,
+                code,
+                readOnly,
+                memoryMb,
+                tenant,
+                function,
+                layers,
+                tmpMb,
+                extensions,
+                null,
+                false);
+    }
+
+    /** Describes a guest that also has no layers or extensions, and the default size of /tmp. */
+    public GuestSpec(
+            final List<String> command,
+            final Map<String, String> environment,
+            final Path code,
+            final List<Path> readOnly,
+            final int memoryMb,
+            final String tenant,
+            final String function) {
+        this(
+                command,
+                environment,
+                code,
+                readOnly,
+                memoryMb,
+                tenant,
+                function,
+                null,
+                DEFAULT_TMP_MB,
+                List.of());
     }
 
     long memoryBytes() {

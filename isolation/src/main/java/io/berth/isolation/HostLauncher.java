@@ -53,7 +53,13 @@ final class HostLauncher implements Launcher {
             URI frontEnd,
             Consumer<String> warnings) {
         String codePath(final Path code) {
-            return confinement.hasNamespaces() ? GuestFiles.CODE : code.toAbsolutePath().toString();
+            return pathOf(code, GuestFiles.CODE);
+        }
+
+        private String pathOf(final Path directory, final String mountPoint) {
+            return confinement.hasNamespaces() || directory == null
+                    ? mountPoint
+                    : directory.toAbsolutePath().toString();
         }
     }
 
@@ -223,6 +229,16 @@ final class HostLauncher implements Launcher {
     @Override
     public String codePath(final Path code) {
         return parts.codePath(code);
+    }
+
+    @Override
+    public String layersPath(final Path layers) {
+        return parts.pathOf(layers, GuestFiles.LAYERS);
+    }
+
+    @Override
+    public String runtimePath(final Path runtime) {
+        return parts.pathOf(runtime, GuestFiles.RUNTIME);
     }
 
     @Override

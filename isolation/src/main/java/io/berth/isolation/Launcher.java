@@ -20,6 +20,12 @@ public interface Launcher extends AutoCloseable {
     /** Returns the path at which a guest sees its {@link GuestSpec#code} directory. */
     String codePath(Path code);
 
+    /** Returns the path at which a guest sees its {@link GuestSpec#layers}, which may be null. */
+    String layersPath(Path layers);
+
+    /** Returns the path at which a guest sees its {@link GuestSpec#runtime} directory. */
+    String runtimePath(Path runtime);
+
     /**
      * Starts a guest, blocking for some milliseconds. If the program cannot be run, the guest exits
      * with status 126 or 127 and prints the reason to its output.

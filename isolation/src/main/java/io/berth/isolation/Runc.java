@@ -75,7 +75,7 @@ final class Runc implements Confinement {
                 "ociVersion", "1.0.2",
                 "hostname", GuestFiles.HOST_NAME,
                 "root", Map.of("path", root.toString(), "readonly", true),
-                "mounts", mounts(files.of(spec, user, directory), root),
+                "mounts", mounts(files.of(spec, serial, user, directory), root),
                 "linux", linux(),
                 "process",
                         Map.of(
@@ -103,7 +103,10 @@ final class Runc implements Confinement {
                         mounts.add(mount("bind", entry.source(), entry.target(), "rbind,rro"));
                 case LINK ->
                         Files.createSymbolicLink(
-                                root.resolve(entry.target().getFileName()), entry.source());
+                                createDirectories(root, entry.target().getParent())
+                                        .resolve(entry.target().getFileName()),
+                                entry.source());
+                case DIRECTORY -> createDirectories(root, entry.target());
                 case SCRATCH ->
                         mounts.add(
                                 mount(
@@ -117,6 +120,16 @@ final class Runc implements Confinement {
             }
         }
         return mounts;
+    }
+
+    /** Creates a directory of the guest, world-readable whatever the worker's umask is. */
+    private static Path createDirectories(final Path root, final Path target) throws IOException {
+        Path directory = root;
+        for (final Path name : target) {
+            directory = Files.createDirectories(directory.resolve(name));
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        return directory;
     }
 
     private static Object mount(

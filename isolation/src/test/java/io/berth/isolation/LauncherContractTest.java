@@ -202,7 +202,7 @@ class LauncherContractTest {
                 """;
         assertEquals(
                 """
-                /var/task sandbox sandbox code bootstrap bootstrap
+                /var/task sbx_user1051 sandbox code bootstrap bootstrap
                 writes /tmp/new
                 writes /dev/shm/new
                 CapPrm: 0000000000000000 NoNewPrivs: 1 0 1 2 3
