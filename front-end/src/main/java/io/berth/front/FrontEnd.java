@@ -68,7 +68,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         accessLog = settings.accessLog() == null ? null : openAccessLog();
         cell = new CellClients(new ClusterHandle(settings.ingress(), settings.keyFile()), log);
         secondClient = new OnDemandClient(cell::connectForCalls);
-        control = new ControlPlane(cell);
+        control = new ControlPlane(cell, log);
         nameTenants();
         final Authenticator gate =
                 settings.accessKeys() == null

@@ -63,6 +63,7 @@ public record TenantOverview(
      * @param sandboxes sandbox counts by state.
      * @param functions sandbox counts by name, for up to 16 functions and versions.
      * @param cpu the load of all tenants together.
+     * @param labels the labels, separated by commas. Deployments choose a runtime by them.
      */
     public record Worker(
             String name,
@@ -72,5 +73,6 @@ public record TenantOverview(
             int usedMb,
             Map<SandboxState, Integer> sandboxes,
             Map<String, Integer> functions,
-            CpuFigures cpu) {}
+            CpuFigures cpu,
+            String labels) {}
 }

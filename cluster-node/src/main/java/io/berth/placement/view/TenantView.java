@@ -209,7 +209,8 @@ public final class TenantView {
                 usedMb,
                 byState,
                 byName,
-                CpuFigures.of(core, worker));
+                CpuFigures.of(core, worker),
+                state.labels.text(table.get(worker, WorkerTable.LABELS)));
     }
 
     private IntArrayList sandboxesOn(final int worker) {

@@ -1,26 +1,31 @@
 package io.berth.front.control;
 
+import static io.berth.front.control.DeclaredOptions.RUNTIME;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
+import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
+import io.berth.code.SandboxOptions;
+import io.berth.code.WorkerLabels;
 import io.berth.control.Sha256;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.Qualifier;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -30,13 +35,7 @@ import java.util.concurrent.TimeUnit;
  * manifest attribute, so they are published and rolled back with the manifest.
  */
 final class Configuration {
-    private static final String ATTRIBUTE = "lambda";
-    private static final String RUNTIME = "Runtime";
-    private static final String ARCHITECTURES = "Architectures";
-    private static final String LOGGING = "LoggingConfig";
     private static final String ENVIRONMENT = "Environment";
-    private static final String ROLE =
-            "arn:(aws[a-zA-Z-]*)?:iam::\\d{12}:role/?[a-zA-Z_0-9+=,.@\\-_/]+";
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSZ").withZone(ZoneOffset.UTC);
 
@@ -44,6 +43,7 @@ final class Configuration {
     private final Manifest manifest;
 
     private final ObjectNode kept;
+    private final DeclaredOptions options;
     private FunctionSettings settings;
     private FunctionRuntime runtime;
     private String handler = "";
@@ -52,11 +52,8 @@ final class Configuration {
     Configuration(final FunctionSettings settings, final Manifest manifest) {
         this.settings = settings;
         this.manifest = manifest;
-        kept =
-                manifest == null
-                        ? Json.object()
-                        : Documents.objectOf(
-                                manifest.attributes().getOrDefault(ATTRIBUTE, "").getBytes(UTF_8));
+        kept = manifest == null ? Json.object() : DeclaredOptions.attributeOf(manifest);
+        options = new DeclaredOptions(settings.name(), manifest);
         if (manifest != null) {
             runtime = manifest.runtime();
             handler = manifest.handler();
@@ -90,23 +87,8 @@ final class Configuration {
     }
 
     /** Applies the fields that the request contains and leaves the others unchanged. */
-    Configuration take(final Input input) {
-        input.refuse(
-                "Layers",
-                "VpcConfig",
-                "DeadLetterConfig",
-                "KMSKeyArn",
-                "FileSystemConfigs",
-                "ImageConfig",
-                "SnapStart",
-                "CodeSigningConfigArn",
-                "CapacityProviderConfig",
-                "DurableConfig",
-                "TenancyConfig",
-                "PublishTo");
-        if ("Image".equals(input.choice("PackageType", "Zip", "Image"))) {
-            throw LambdaError.unsupported("A container image");
-        }
+    Configuration take(final Input input, final Warnings warnings) {
+        UnusedSettings.take(input, kept, warnings);
         final Integer seconds = input.number("Timeout", 1, 900);
         final Integer memoryMb = input.number("MemorySize", 128, 10_240);
         settings =
@@ -118,10 +100,13 @@ final class Configuration {
                                             : TimeUnit.SECONDS.toNanos(seconds);
                             s.memoryMb = memoryMb == null ? s.memoryMb : memoryMb;
                         });
-        takeKept(input);
+        keep(kept, "Description", input.text("Description", 256));
+        OptionFields.take(input, options, warnings);
+        input.refuse("Layers");
         if (input.has(RUNTIME)) {
-            runtime = runtimeOf(input.text(RUNTIME, 64));
-            kept.set(RUNTIME, input.json().get(RUNTIME));
+            final String name = input.text(RUNTIME, 64);
+            runtime = runtimeOf(name);
+            options.set(draft -> draft.runtimeName = DeclaredOptions.runtimeName(name));
         }
         handler = Objects.toString(input.text("Handler", 128, "[^\\s]*"), handler);
         if (input.has(ENVIRONMENT)) {
@@ -131,41 +116,6 @@ final class Configuration {
         return this;
     }
 
-    private void takeKept(final Input input) {
-        keep(kept, "Role", input.text("Role", 2_048, ROLE));
-        keep(kept, "Description", input.text("Description", 256));
-        for (final String architecture : input.list(ARCHITECTURES, 1)) {
-            if (!architecture.matches("x86_64|arm64")) {
-                throw Input.invalid(
-                        List.of(architecture),
-                        ARCHITECTURES,
-                        "satisfy constraint: [Member must satisfy enum value set: [x86_64, arm64], Member must not be null]");
-            }
-            kept.putArray(ARCHITECTURES).add(architecture);
-        }
-        final Integer storage = input.object("EphemeralStorage").number("Size", 512, 10_240);
-        if (storage != null) {
-            kept.putObject("EphemeralStorage").put("Size", storage);
-        }
-        final String tracing =
-                input.object("TracingConfig").choice("Mode", "Active", "PassThrough");
-        if (tracing != null) {
-            kept.putObject("TracingConfig").put("Mode", tracing);
-        }
-        if (input.has(LOGGING)) {
-            final Input said = input.object(LOGGING);
-            final ObjectNode logging = logging();
-            keep(logging, "LogGroup", said.text("LogGroup", 512));
-            if ("JSON".equals(said.choice("LogFormat", "JSON", "Text"))) {
-                logging.put("LogFormat", "JSON");
-                for (final String level : List.of("ApplicationLogLevel", "SystemLogLevel")) {
-                    logging.put(level, Objects.toString(said.text(level, 5), "INFO"));
-                }
-            }
-            kept.set(LOGGING, logging);
-        }
-    }
-
     private static void keep(final ObjectNode in, final String field, final String value) {
         if (value != null) {
             in.put(field, value);
@@ -173,19 +123,23 @@ final class Configuration {
     }
 
     private static FunctionRuntime runtimeOf(final String name) {
-        if (!name.matches("(python|nodejs|java|provided)([0-9.][0-9a-z.]*)?")) {
+        if (!name.matches("(python|nodejs|java|ruby|provided)([0-9.][0-9a-z.]*)?|go1\\.x")) {
             throw LambdaError.invalidParameter(
                     "Value "
                             + name
-                            + " at 'runtime' is not supported by Berth: it runs python*, nodejs*, java* and provided*.");
+                            + " at 'runtime' is not supported by Berth: it runs python*, nodejs*, java*, ruby*, go1.x and provided*.");
         }
         return FunctionRuntime.parse(name);
     }
 
     /** Stores the manifest and the archive on the nodes. A null archive keeps the current code. */
-    FunctionSettings store(final Documents documents, final Archive archive) {
+    FunctionSettings store(final Catalog catalog, final Archive archive, final Warnings warnings) {
         if (settings.kind() != SandboxKind.PROCESS) {
-            if (archive != null || !kept.isEmpty() || !handler.isEmpty()) {
+            if (archive != null
+                    || runtime != null
+                    || !kept.isEmpty()
+                    || !handler.isEmpty()
+                    || !options.declared().equals(SandboxOptions.DEFAULTS)) {
                 throw LambdaError.invalidParameter(
                         "This function runs inside the workers: only MemorySize and Timeout can be changed here.");
             }
@@ -198,12 +152,15 @@ final class Configuration {
         final Map<String, String> attributes =
                 new HashMap<>(manifest == null ? Map.of() : manifest.attributes());
         if (!kept.isEmpty()) {
-            attributes.put(ATTRIBUTE, kept.toString());
+            attributes.put(DeclaredOptions.ATTRIBUTE, kept.toString());
         }
+        if (archive != null) {
+            options.deployNewCode();
+        }
+        options.warnings().forEach(warnings::add);
         try {
-            settings =
-                    documents.store(
-                            settings,
+            final Manifest wanted =
+                    options.applyTo(
                             new Manifest(
                                     settings.tenant(),
                                     runtime,
@@ -211,9 +168,12 @@ final class Configuration {
                                     archive == null ? manifest.archiveBytes() : archive.bytes(),
                                     handler,
                                     environment,
-                                    attributes),
-                            archive);
-            return settings;
+                                    attributes));
+            final RuntimeChoice choice =
+                    WorkerLabels.choose(catalog.cell.anyNode(), settings, wanted, warnings::add);
+            return Deployment.store(catalog.cell.codeClient(), settings, wanted, archive, choice);
+        } catch (final IOException ex) {
+            throw Documents.failure(ex);
         } catch (final BadCode ex) {
             throw LambdaError.invalidParameter(ex.getMessage());
         }
@@ -253,15 +213,13 @@ final class Configuration {
                         .put("LastModified", changedAt(version.qualifier()))
                         .put("RevisionId", version.revisionId())
                         .put("PackageType", "Zip");
-        json.putArray(ARCHITECTURES).add("x86_64");
-        json.putObject("EphemeralStorage").put("Size", 512);
         json.putObject("TracingConfig").put("Mode", "PassThrough");
         json.putObject("SnapStart").put("ApplyOn", "None").put("OptimizationStatus", "Off");
-        json.set(LOGGING, logging());
         json.setAll(kept);
+        json.setAll(options.fields(runtime));
         keep(json, "Description", version.note("Description").textValue());
         if (manifest != null) {
-            json.put(RUNTIME, runtimeName()).put("Handler", handler);
+            json.put("Handler", handler);
         }
         if (kept.has(ENVIRONMENT) || !environment.isEmpty()) {
             environment.forEach(json.putObject(ENVIRONMENT).putObject("Variables")::put);
@@ -280,27 +238,9 @@ final class Configuration {
                             "arn:aws:lambda:"
                                     + function.name().region()
                                     + "::runtime:"
-                                    + Sha256.of(runtimeName().getBytes(UTF_8)));
+                                    + Sha256.of(json.path(RUNTIME).asText().getBytes(UTF_8)));
         }
         return json;
-    }
-
-    /** Returns the runtime name as last requested, unless {@code berth} has changed the runtime. */
-    private String runtimeName() {
-        final String family =
-                switch (runtime) {
-                    case NODE -> "nodejs";
-                    case HANDLER -> "java";
-                    default -> runtime.text();
-                };
-        final String said = kept.path(RUNTIME).asText();
-        return said.startsWith(family) ? said : family;
-    }
-
-    private ObjectNode logging() {
-        return Json.object()
-                .put("LogFormat", "Text")
-                .put("LogGroup", "/aws/lambda/" + settings.name().split(":")[0]);
     }
 
     static String changedAt(final Qualifier qualifier) {

@@ -10,14 +10,18 @@ import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** All routes of Lambda's control plane. Connects to the cluster only on the first request. */
 public final class ControlPlane {
     private final Catalog catalog;
     private final UrlDirectory urls;
     private final FunctionLists lists;
+    private final Consumer<String> log;
 
-    public ControlPlane(final CellClients cell) {
+    /** {@code log} receives a line for each warning about a deployment. */
+    public ControlPlane(final CellClients cell, final Consumer<String> log) {
+        this.log = log;
         urls = new UrlDirectory(this::findUrl);
         catalog = new Catalog(cell, new Documents(cell.codeClient()), urls::forget);
         lists = new FunctionLists(catalog, cell.anyNode());
@@ -33,11 +37,11 @@ public final class ControlPlane {
     }
 
     public void addTo(final Routes routes) {
-        new FunctionRoutes(catalog, lists).addTo(routes);
+        new FunctionRoutes(catalog, lists, log).addTo(routes);
         new AliasRoutes(catalog).addTo(routes);
         new ConcurrencyRoutes(catalog, lists).addTo(routes);
         new TagRoutes(catalog).addTo(routes);
-        new PolicyRoutes(catalog).addTo(routes);
+        new PolicyRoutes(catalog, log).addTo(routes);
         new UrlConfigRoutes(catalog).addTo(routes);
         addAbsent(routes);
     }

@@ -79,11 +79,16 @@ final class Deployments {
     }
 
     private boolean exceedsVersions(final StoredFunction function, final FunctionSettings wanted) {
+        return function.versions().versions().size() > Qualifier.MAX_VERSIONS
+                && makesVersion(function, wanted);
+    }
+
+    /** Returns false if the newest version has these settings, so that publishing returns it. */
+    boolean makesVersion(final StoredFunction function, final FunctionSettings wanted) {
         final List<Qualifier> versions = function.versions().versions();
-        if (versions.size() <= Qualifier.MAX_VERSIONS) {
-            return false;
+        if (versions.size() <= 1) {
+            return true;
         }
-        // Publishing settings identical to the newest version's does not create a version.
         final FunctionInfo newest =
                 catalog.describe(function.as(versions.get(versions.size() - 1).name()));
         return !sandboxOf(newest.settings()).equals(sandboxOf(wanted))

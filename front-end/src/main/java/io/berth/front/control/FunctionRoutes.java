@@ -14,6 +14,7 @@ import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** The Lambda API routes for functions and their published versions. */
 final class FunctionRoutes {
@@ -28,8 +29,10 @@ final class FunctionRoutes {
     private final Catalog catalog;
     private final FunctionLists lists;
     private final Deployments deployments;
+    private final Consumer<String> log;
 
-    FunctionRoutes(final Catalog catalog, final FunctionLists lists) {
+    FunctionRoutes(final Catalog catalog, final FunctionLists lists, final Consumer<String> log) {
+        this.log = log;
         this.catalog = catalog;
         this.lists = lists;
         deployments = new Deployments(catalog);
@@ -52,7 +55,8 @@ final class FunctionRoutes {
         try (CodeUpload upload = new CodeUpload()) {
             final Input input = upload.read(request.body()).require("FunctionName", "Role", "Code");
             final FunctionName name = newName(request, input);
-            final Configuration wanted = Configuration.ofNew(name).take(input);
+            final Warnings warnings = new Warnings();
+            final Configuration wanted = Configuration.ofNew(name).take(input, warnings);
             final boolean publishes = input.isTrue("Publish");
             final Archive archive = upload.archive(input.object("Code"));
             final FunctionName deployed =
@@ -65,9 +69,13 @@ final class FunctionRoutes {
                                             "Function already exist: " + name.name());
                                 }
                                 TagRoutes.add(function, input.texts("Tags"));
-                                return wanted.store(catalog.documents, archive);
+                                return wanted.store(catalog, archive, warnings);
                             });
-            return Response.json(201, pending(whole(deployed)).put("FunctionArn", name.arn()));
+            return warnings.respond(
+                    201,
+                    pending(changed(deployed), warnings).put("FunctionArn", name.arn()),
+                    name,
+                    log);
         }
     }
 
@@ -98,8 +106,9 @@ final class FunctionRoutes {
 
     private Response configure(final Request request) {
         final FunctionName name = latest(FunctionName.of(request));
-        update(name, Input.of(request), null, false);
-        return Response.json(200, inProgress(whole(name)));
+        final Warnings warnings = new Warnings();
+        update(name, Input.of(request), null, false, warnings);
+        return warnings.respond(200, inProgress(changed(name), warnings), name, log);
     }
 
     private Response updateCode(final Request request) {
@@ -112,8 +121,15 @@ final class FunctionRoutes {
                 catalog.read(name).checkRevision(input);
                 return Response.json(200, whole(name));
             }
-            final ObjectNode deployed = whole(update(name, input, archive, publishes));
-            return Response.json(200, publishes ? pending(deployed) : inProgress(deployed));
+            final Warnings warnings = new Warnings();
+            final FunctionName deployed = update(name, input, archive, publishes, warnings);
+            return warnings.respond(
+                    200,
+                    publishes
+                            ? pending(whole(deployed), warnings)
+                            : inProgress(changed(deployed), warnings),
+                    name,
+                    log);
         }
     }
 
@@ -121,7 +137,8 @@ final class FunctionRoutes {
             final FunctionName name,
             final Input input,
             final Archive archive,
-            final boolean publishes) {
+            final boolean publishes,
+            final Warnings warnings) {
         return deployments.deploy(
                 name,
                 publishes,
@@ -129,8 +146,8 @@ final class FunctionRoutes {
                     function.checkRevision(input);
                     function.revise();
                     return Configuration.read(catalog, function)
-                            .take(input)
-                            .store(catalog.documents, archive);
+                            .take(input, warnings)
+                            .store(catalog, archive, warnings);
                 });
     }
 
@@ -145,9 +162,11 @@ final class FunctionRoutes {
                         name,
                         function -> {
                             function.checkRevision(input);
-                            checkCode(
-                                    input.text("CodeSha256", 256),
-                                    Configuration.read(catalog, function).codeSha256());
+                            final Configuration current = Configuration.read(catalog, function);
+                            checkCode(input.text("CodeSha256", 256), current.codeSha256());
+                            if (deployments.makesVersion(function, current.settings())) {
+                                function.countPublication();
+                            }
                             next.set(function.versions().nextVersion());
                             if (description != null) {
                                 function.as(Qualifier.nameOf(next.get()))
@@ -257,20 +276,31 @@ final class FunctionRoutes {
         return Configuration.read(catalog, function).whole(function);
     }
 
-    /** Marks the response as pending, like Lambda, although the change is already complete. */
-    private static ObjectNode pending(final ObjectNode configuration) {
-        return creating(configuration.without("LastUpdateStatus"), "State", "Pending");
+    /** Returns the configuration for the response to a change, which has its own RevisionId. */
+    private ObjectNode changed(final FunctionName name) {
+        final StoredFunction function = catalog.read(name);
+        return Configuration.read(catalog, function)
+                .whole(function)
+                .put("RevisionId", function.pendingRevisionId());
     }
 
-    private static ObjectNode inProgress(final ObjectNode configuration) {
-        return creating(configuration, "LastUpdateStatus", "InProgress");
+    /** Marks the response as pending, like Lambda, although the change is already complete. */
+    private static ObjectNode pending(final ObjectNode configuration, final Warnings warnings) {
+        return creating(configuration.without("LastUpdateStatus"), "State", "Pending", warnings);
+    }
+
+    private static ObjectNode inProgress(final ObjectNode configuration, final Warnings warnings) {
+        return creating(configuration, "LastUpdateStatus", "InProgress", warnings);
     }
 
     private static ObjectNode creating(
-            final ObjectNode configuration, final String field, final String value) {
+            final ObjectNode configuration,
+            final String field,
+            final String value,
+            final Warnings warnings) {
         return configuration
                 .put(field, value)
-                .put(field + "Reason", "The function is being created.")
+                .put(field + "Reason", warnings.after("The function is being created."))
                 .put(field + "ReasonCode", "Creating");
     }
 }

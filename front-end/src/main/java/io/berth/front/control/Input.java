@@ -103,10 +103,15 @@ record Input(JsonNode json) {
     /** Rejects unsupported fields unless they are empty, as tools send unused fields empty. */
     void refuse(final String... fields) {
         for (final String field : fields) {
-            if (!isEmpty(json.path(field))) {
+            if (isSet(field)) {
                 throw LambdaError.unsupported("The parameter " + field);
             }
         }
+    }
+
+    /** Returns whether the field is present and has a value other than an empty or "off" one. */
+    boolean isSet(final String field) {
+        return !isEmpty(json.path(field));
     }
 
     private static boolean isEmpty(final JsonNode node) {

@@ -8,7 +8,9 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.wire.Qualifier;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The Lambda API routes for resource policies. Policies are stored but not enforced; they exist
@@ -22,8 +24,10 @@ final class PolicyRoutes {
     private static final int MAX_BYTES = 20 << 10;
 
     private final Catalog catalog;
+    private final Consumer<String> log;
 
-    PolicyRoutes(final Catalog catalog) {
+    PolicyRoutes(final Catalog catalog, final Consumer<String> log) {
+        this.log = log;
         this.catalog = catalog;
     }
 
@@ -73,7 +77,10 @@ final class PolicyRoutes {
                     }
                     return Catalog.Change.NOTES;
                 });
-        return Response.json(201, Map.of("Statement", statement.toString()));
+        final Warnings warnings = new Warnings();
+        warnings.add("the policy has no effect: access keys alone decide who may call a function");
+        return warnings.respond(
+                201, Json.object().put("Statement", statement.toString()), name, log);
     }
 
     private Response remove(final Request request) {
@@ -98,7 +105,12 @@ final class PolicyRoutes {
 
     private static ObjectNode statements(final StoredFunction function, final String revisionId) {
         function.aliasOrVersion();
-        StoredFunction.checkRevision(revisionId, revisionId(function), "GetPolicy");
+        StoredFunction.checkRevision(
+                revisionId,
+                function.note(POLICY).isEmpty()
+                        ? function.revisionIds()
+                        : List.of(revisionId(function)),
+                "GetPolicy");
         return function.edit().withObjectProperty(POLICY);
     }
 

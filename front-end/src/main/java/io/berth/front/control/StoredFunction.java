@@ -10,6 +10,7 @@ import io.berth.front.http.LambdaError;
 import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /**
  * A function's state as read from the cluster. The function may not exist.
@@ -20,6 +21,8 @@ import java.util.UUID;
  */
 record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode notes) {
     private static final String REVISION = "Revision";
+    private static final String PUBLISHED = "Published";
+    private static final int PENDING = -1;
     private static final String MADE = "MadeAtRevision";
 
     /**
@@ -84,12 +87,39 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
 
     /** Like {@link #edit}, but also changes the revision ID. */
     ObjectNode revise() {
-        return edit().put(REVISION, note(REVISION).asLong() + 1);
+        return edit().put(REVISION, note(REVISION).asLong() + 1).without(PUBLISHED);
+    }
+
+    /** Changes the revision ID as publishing does in Lambda. The previous ID stays valid. */
+    void countPublication() {
+        edit().put(PUBLISHED, publications() + 1);
+    }
+
+    private int publications() {
+        return Math.max(0, note(PUBLISHED).asInt());
     }
 
     /** Returns the RevisionId, which also changes when {@code berth} deploys or moves an alias. */
     String revisionId() {
-        return idOf(qualifier().changedAtNs(), note(REVISION).asLong());
+        return revisionId(publications());
+    }
+
+    /** Returns the RevisionId for the response to a change, which Lambda reports as pending. */
+    String pendingRevisionId() {
+        return revisionId(PENDING);
+    }
+
+    private String revisionId(final int stage) {
+        final long changedAtNs = qualifier().changedAtNs();
+        final long revision = note(REVISION).asLong();
+        return stage == 0 ? idOf(changedAtNs, revision) : idOf(changedAtNs, revision, stage);
+    }
+
+    /** Returns all IDs that the current settings have had. A client may send any of them. */
+    List<String> revisionIds() {
+        return IntStream.rangeClosed(PENDING, Math.min(publications(), versions.nextVersion()))
+                .mapToObj(this::revisionId)
+                .toList();
     }
 
     String idOf(final Object... content) {
@@ -99,11 +129,11 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
 
     void checkRevision(final Input input) {
         checkRevision(
-                input.text("RevisionId", Integer.MAX_VALUE), revisionId(), "GetFunction/GetAlias");
+                input.text("RevisionId", Integer.MAX_VALUE), revisionIds(), "GetFunction/GetAlias");
     }
 
-    static void checkRevision(final String said, final String actual, final String reader) {
-        if (said != null && !said.equals(actual)) {
+    static void checkRevision(final String said, final List<String> valid, final String reader) {
+        if (said != null && !valid.contains(said)) {
             throw new LambdaError(
                     412,
                     "PreconditionFailedException",

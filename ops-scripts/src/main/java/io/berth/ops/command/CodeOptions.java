@@ -1,22 +1,25 @@
 package io.berth.ops.command;
 
 import io.berth.code.FunctionRuntime;
+import io.berth.front.control.DeclaredOptions;
 import io.berth.ops.code.EnvFile;
+import io.berth.ops.code.SandboxFlags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The runtime and environment options of a function that runs in a separate process. */
+/** The runtime, environment and sandbox options of a function that runs in a separate process. */
 final class CodeOptions extends SettingOptions {
     @Option(
             names = "--runtime",
             paramLabel = "NAME",
             description =
-                    "python, node, java, or provided for code with an executable 'bootstrap' (default: detected in the code).")
+                    "python, node, java, ruby, go1.x, or provided for code with an executable 'bootstrap'. A name with a version, such as python3.12, selects that version (default: detected in the code).")
     private String runtime;
 
     @Option(
@@ -44,12 +47,22 @@ final class CodeOptions extends SettingOptions {
                     "Store the jar of --handler JAR#CLASS in the cluster, and run it in a separate process.")
     private Boolean isolated;
 
+    @Mixin private SandboxFlags sandbox;
+
     /** The variables read from pipes, cached because an update may be retried. */
     private final Map<Path, Map<String, String>> piped = new HashMap<>();
 
     /** Returns the runtime, or null if the option was not given. */
     FunctionRuntime runtime() {
         return runtime == null ? null : FunctionRuntime.parse(runtime);
+    }
+
+    /** Sets the runtime's version and the other sandbox options that were given. */
+    void applyTo(final DeclaredOptions options) {
+        if (runtime != null) {
+            options.set(draft -> draft.runtimeName = FunctionRuntime.nameWithVersion(runtime));
+        }
+        sandbox.applyTo(options);
     }
 
     boolean isIsolated() {

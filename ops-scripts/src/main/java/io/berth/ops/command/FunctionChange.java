@@ -5,6 +5,9 @@ import io.berth.code.BadCode;
 import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
+import io.berth.code.WorkerLabels;
+import io.berth.front.control.DeclaredOptions;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.UserError;
@@ -24,11 +27,13 @@ import java.util.function.Supplier;
 final class FunctionChange implements AutoCloseable {
     private FunctionSettings wanted;
 
-    /** The new manifest, or null if nothing needs to be stored. */
+    /** The new manifest without its sandbox options, or null if nothing needs to be stored. */
     private Manifest manifest;
 
     /** The new code, or null if the function keeps its archive. */
     private LocalCode local;
+
+    private DeclaredOptions declared;
 
     private final CodeOptions options;
     private final Output output;
@@ -58,7 +63,7 @@ final class FunctionChange implements AutoCloseable {
                         "--handler must have the form path/of.jar#class.Name");
                 Checks.check(
                         !options.isGiven(),
-                        "--runtime and environment variables need --code, or --isolated with --handler JAR#CLASS; to change those of deployed code, use 'berth functions set'");
+                        "--runtime, sandbox options and environment variables need --code, or --isolated with --handler JAR#CLASS; to change those of deployed code, use 'berth functions set'");
             } else if (code != null || handler != null || options.isGiven()) {
                 plan(code, handler, wasProcess ? stored.get() : null);
             } else {
@@ -80,6 +85,8 @@ final class FunctionChange implements AutoCloseable {
                 code == null || !code.toString().isEmpty(),
                 "the path of the code is empty: use '.' for the current directory");
         EntryPoint entry = entryPoint(handler, former);
+        declared = new DeclaredOptions(wanted.name(), former);
+        options.applyTo(declared);
         if (code != null) {
             local = LocalCode.of(code, entry, this::note);
         } else if (wanted.kind() == SandboxKind.HANDLER) {
@@ -94,7 +101,10 @@ final class FunctionChange implements AutoCloseable {
             Checks.check(former != null, "--isolated needs --handler JAR#CLASS");
             Checks.check(entry.handler() != null, "changing --runtime needs --code or --handler");
         }
-        entry = local == null ? entry : local.entry();
+        if (local != null) {
+            entry = local.entry();
+            declared.deployNewCode();
+        }
         manifest =
                 new Manifest(
                         wanted.tenant(),
@@ -109,8 +119,7 @@ final class FunctionChange implements AutoCloseable {
     /** Keeps the previous handler unless the runtime changes or a handler is given. */
     private EntryPoint entryPoint(final String handler, final Manifest former) {
         final FunctionRuntime runtime = options.runtime();
-        return former == null
-                        || runtime != null && !runtime.label().equals(former.runtime().label())
+        return former == null || runtime != null && !runtime.isSameLanguage(former.runtime())
                 ? new EntryPoint(runtime, handler)
                 : new EntryPoint(former.runtime(), handler == null ? former.handler() : handler);
     }
@@ -122,12 +131,17 @@ final class FunctionChange implements AutoCloseable {
         }
         cell.checkBookings("a function in a process");
         try {
+            declared.warnings().forEach(this::warn);
+            final Manifest complete = declared.applyTo(manifest);
+            final RuntimeChoice choice =
+                    WorkerLabels.choose(connection.anyNode(), wanted, complete, this::warn);
             final FunctionSettings stored =
                     Deployment.store(
                             connection.code(),
                             wanted,
-                            manifest,
-                            local == null ? null : local.archive());
+                            complete,
+                            local == null ? null : local.archive(),
+                            choice);
             output.out()
                     .println(
                             PlainText.printable(
@@ -143,6 +157,10 @@ final class FunctionChange implements AutoCloseable {
         } catch (final IOException ex) {
             throw new CheckFailed(Errors.reason(ex), ex);
         }
+    }
+
+    private void warn(final String warning) {
+        output.tell("warning: " + warning);
     }
 
     private void note(final String line) {

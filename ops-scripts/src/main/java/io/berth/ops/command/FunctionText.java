@@ -1,7 +1,9 @@
 package io.berth.ops.command;
 
 import io.berth.client.FunctionInfo;
+import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
+import io.berth.code.SandboxOptions;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ReportText;
@@ -9,6 +11,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +32,16 @@ final class FunctionText {
     private static final List<Field> MANIFEST =
             List.of(
                     new Field("runtime", "runtime"),
+                    new Field("runtimeName", "runtime version"),
+                    new Field("architecture", "architecture"),
                     new Field("handler", "handler"),
                     new Field("archiveBytes", "size (zipped)"),
+                    new Field("layers", "layers"),
+                    new Field("ephemeralStorageMb", "ephemeral storage"),
+                    new Field("logFormat", "log format"),
+                    new Field("logLevel", "log level"),
+                    new Field("systemLogLevel", "system log level"),
+                    new Field("logGroup", "log group"),
                     new Field("environment", "environment"));
     private static final List<Field> LIMITS =
             List.of(
@@ -56,6 +67,24 @@ final class FunctionText {
                     new Field("startProblem", "start failure"));
 
     private FunctionText() {}
+
+    /** Adds the sandbox options to a report. Those that do not apply are empty. */
+    static void addOptions(final SandboxOptions options, final Map<String, Object> report) {
+        final LogSettings logging = options.logging();
+        report.put("runtimeName", options.runtimeName());
+        report.put("architecture", options.architecture());
+        report.put(
+                "layers",
+                options.layers().stream()
+                        .map(layer -> layer.name() + ':' + layer.version())
+                        .toList());
+        report.put("ephemeralStorageMb", options.tmpMb());
+        report.put("logFormat", logging.isJson() ? "json" : "text");
+        report.put("logLevel", logging.isJson() ? logging.applicationLevel() : "");
+        report.put("systemLogLevel", logging.isJson() ? logging.systemLevel() : "");
+        report.put("logGroup", logging.group());
+        report.put("legacy", options.isLegacy());
+    }
 
     /** Prints the sections on code, limits and state. */
     static void print(final Map<String, Object> report, final PrintStream out) {
@@ -152,6 +181,7 @@ final class FunctionText {
         if (!before.handler().equals(after.handler())) {
             parts.add("handler");
         }
+        parts.addAll(changedOptions(before.options(), after.options()));
         Stream.concat(before.environment().keySet().stream(), after.environment().keySet().stream())
                 .distinct()
                 .sorted()
@@ -166,18 +196,37 @@ final class FunctionText {
                 : String.join(", ", parts);
     }
 
+    private static List<String> changedOptions(
+            final SandboxOptions before, final SandboxOptions after) {
+        final Map<String, Object> was = new HashMap<>();
+        final Map<String, Object> is = new HashMap<>();
+        addOptions(before, was);
+        addOptions(after, is);
+        final List<String> parts = new ArrayList<>();
+        MANIFEST.stream()
+                .filter(field -> !Objects.equals(was.get(field.key), is.get(field.key)))
+                .forEach(field -> parts.add(field.label));
+        if (before.isLegacy() != after.isLegacy()) {
+            parts.add("compatibility with release 0.2");
+        }
+        return parts;
+    }
+
     private static String value(final String key, final Map<String, Object> report) {
         final Object value = report.get(key);
-        if (value == null || "".equals(value) || Map.of().equals(value)) {
+        if (value == null
+                || "".equals(value)
+                || Map.of().equals(value)
+                || List.of().equals(value)) {
             return "none";
         }
         final String text = ReportText.of(value);
         return switch (key) {
-            case "memoryMb" -> text + " MB";
+            case "memoryMb", "ephemeralStorageMb" -> text + " MB";
             case "archiveBytes" -> PlainText.number((Long) value / 1e3) + " kB";
             case "timeoutMs", "keepAliveMs", "expectedStartUpMs" ->
                     DurationConverter.format(Duration.ofNanos(Math.round((Double) value * 1e6)));
-            case "environment" -> text.substring(1, text.length() - 1);
+            case "environment", "layers" -> text.substring(1, text.length() - 1);
             case "bookingsAllowed" -> (Boolean) value ? "yes" : "no";
             case "code", "content" ->
                     text.matches("[0-9a-f]{64}") ? text.substring(0, DIGEST_DIGITS) : text;

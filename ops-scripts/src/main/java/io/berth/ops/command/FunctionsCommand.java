@@ -6,6 +6,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.BadCode;
 import io.berth.code.Manifest;
+import io.berth.front.control.DeclaredOptions;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
@@ -52,7 +53,7 @@ import picocli.CommandLine.Option;
 })
 public final class FunctionsCommand {
     private static final String CODE =
-            "The code: a directory, zip, jar or script, at most 50 MB zipped and 250 MB unpacked.";
+            "The code: a directory, zip, jar or script, at most 250 MB unpacked.";
 
     @Command(
             name = "create",
@@ -340,6 +341,10 @@ public final class FunctionsCommand {
                     final Map<String, String> environment = new TreeMap<>(manifest.environment());
                     environment.replaceAll((name, value) -> showsValues ? value : "***");
                     report.put("environment", environment);
+                    final DeclaredOptions options =
+                            new DeclaredOptions(found.settings().name(), manifest);
+                    FunctionText.addOptions(options.declared(), report);
+                    options.warnings().forEach(warning -> output.tell("warning: " + warning));
                 } catch (final CheckFailed ex) {
                     output.err().println("berth: " + ex.getMessage());
                 }

@@ -13,9 +13,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
+import io.berth.code.CodeClient;
+import io.berth.code.Deployment;
+import io.berth.code.Manifest;
+import io.berth.code.SandboxOptions;
 import io.berth.front.http.Json;
 import io.berth.ops.Await;
 import io.berth.ops.local.LocalClusterContext;
+import io.berth.system.Said;
 import io.berth.wire.Route;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -142,6 +147,106 @@ class ControlPlaneTest {
         assertEquals(
                 Map.of(200, 1L, 412, 7L),
                 atOnce("PUT <it>/configuration {Description:'#',RevisionId:'<revision>'}"));
+    }
+
+    @Test
+    void shouldTakeEveryRevisionIdOfTheCurrentSettingsAndNoOther() {
+        final String created = ask("POST <functions> {<new>}").path("RevisionId").asText();
+        final String active = ask("GET <it>/configuration").path("RevisionId").asText();
+        ask("POST <it>/versions {RevisionId:'" + created + "'}");
+        final String published = ask("GET <it>/configuration").path("RevisionId").asText();
+        assertEquals(3, Stream.of(created, active, published).distinct().count());
+        revision =
+                ask("PUT <it>/configuration {Timeout:4,RevisionId:'" + active + "'}")
+                        .path("RevisionId")
+                        .asText();
+        ask("PUT <it>/code {ZipFile:'<other>',RevisionId:'<revision>'}");
+        for (final String stale : List.of(created, active, published, revision)) {
+            assertEquals(
+                    412,
+                    send("POST <it>/versions {RevisionId:'" + stale + "'}").join().statusCode());
+        }
+    }
+
+    @Test
+    void shouldKeepWhatTheOtherWayOfDeployingHasSet() {
+        final JsonNode created =
+                ask(
+                        "POST <functions> {<new>,Runtime:'python3.99',EphemeralStorage:{Size:1024},VpcConfig:{SubnetIds:['subnet-1']}}");
+        final String reason = created.path("StateReason").asText();
+        assertTrue(reason.contains("Warning: VpcConfig has no effect"), reason);
+        assertTrue(reason.contains("Warning: no worker reports python3.99"), reason);
+
+        final String changed = berth("update", "--log-format=json", "--log-level=warn");
+        assertTrue(changed.contains("changed: log format, log level, system log level"), changed);
+        assertTrue(changed.contains("warning: no worker reports python3.99"), changed);
+        final JsonNode shown = ask("PUT <it>/configuration {EphemeralStorage:{Size:2048}}");
+        assertEquals(
+                List.of("python3.99", "subnet-1", "WARN"),
+                Stream.of(
+                                "/Runtime",
+                                "/VpcConfig/SubnetIds/0",
+                                "/LoggingConfig/ApplicationLogLevel")
+                        .map(field -> shown.at(field).asText())
+                        .toList());
+        final String described = berth("describe").replaceAll(" +", " ");
+        for (final String row :
+                List.of(
+                        "runtime version python3.99",
+                        "ephemeral storage 2048 MB",
+                        "log level WARN")) {
+            assertTrue(described.contains(row), described);
+        }
+        assertEquals(
+                "[]",
+                ask("PUT <it>/configuration {VpcConfig:{SubnetIds:[]}}")
+                        .at("/VpcConfig/SubnetIds")
+                        .toString());
+    }
+
+    @Test
+    void shouldKeepAFunctionLegacyUntilItsCodeIsDeployedAgain() throws IOException {
+        ask("POST <functions> {<new>,EphemeralStorage:{Size:1024}}");
+        final CodeClient nodes = new CodeClient(cell.cluster().ingress(), () -> null);
+        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+            final Supplier<FunctionSettings> settings =
+                    () -> admin.describeFunction("default", function).settings();
+            final Supplier<Manifest> manifest =
+                    () ->
+                            assertDoesNotThrow(
+                                    () -> nodes.manifest("default", settings.get().code()));
+            final SandboxOptions deployed = manifest.get().options();
+            admin.createFunction(
+                    Deployment.store(
+                            nodes,
+                            settings.get(),
+                            manifest.get().with(SandboxOptions.LEGACY),
+                            null));
+
+            final JsonNode changed =
+                    ask("PUT <it>/configuration {Environment:{Variables:{A:'a'}}}");
+            assertEquals(1024, changed.at("/EphemeralStorage/Size").asInt());
+            assertTrue(
+                    changed.path("LastUpdateStatusReason")
+                            .asText()
+                            .contains("release 0.2 have no effect"));
+            assertTrue(berth("update", "--env=B=b").contains("release 0.2 have no effect"));
+            assertEquals(SandboxOptions.LEGACY, manifest.get().options());
+
+            ask("PUT <it>/code {ZipFile:'<other>'}");
+            assertEquals(deployed, manifest.get().options());
+        }
+    }
+
+    /** Runs a subcommand of {@code berth functions} on the function, and returns all its output. */
+    private String berth(final String subcommand, final String... options) {
+        final Said said =
+                Said.run(
+                        "functions %s %s --ingress=%s"
+                                .formatted(subcommand, function, cell.cluster().ingress()),
+                        (Object[]) options);
+        assertEquals(0, said.code(), said.err());
+        return said.out() + said.err();
     }
 
     private Map<Integer, Long> atOnce(final String request) {

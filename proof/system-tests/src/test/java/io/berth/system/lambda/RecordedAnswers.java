@@ -1,6 +1,7 @@
 package io.berth.system.lambda;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 /**
  * Compares answers with those of one recorded test of AWS Lambda: the same fields, with the same
  * values. A mark such as {@code <uuid:1>} stands for any text, but for the same each time.
+ * Different UUID marks stand for different texts.
  */
 final class RecordedAnswers {
     private static final Pattern MARK =
@@ -60,6 +62,12 @@ final class RecordedAnswers {
             recorded.remove("message");
             actual.remove("message");
         }
+        // Berth appends its warnings, such as for a runtime version that this host lacks.
+        for (final String reason : List.of("StateReason", "LastUpdateStatusReason")) {
+            if (actual.has(reason)) {
+                actual.put(reason, actual.get(reason).asText().split(" Warning: no worker ")[0]);
+            }
+        }
         compare(name, recorded.remove(List.of("ResponseMetadata", "Error", "StatusCode")), actual);
     }
 
@@ -100,6 +108,9 @@ final class RecordedAnswers {
         final Matcher mark = MARK.matcher(recorded);
         for (int group = 1; mark.find(); group++) {
             if (mark.group().contains(":")) {
+                if (mark.group().startsWith("<uuid:") && !marks.containsKey(mark.group())) {
+                    assertFalse(marks.containsValue(text.group(group)), where + " has not changed");
+                }
                 marks.putIfAbsent(mark.group(), text.group(group));
                 assertEquals(marks.get(mark.group()), text.group(group), where);
             }

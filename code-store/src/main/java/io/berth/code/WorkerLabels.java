@@ -1,0 +1,67 @@
+package io.berth.code;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.client.FunctionSettings;
+import io.berth.control.AnyNode;
+import io.berth.control.ControlChannel;
+import io.berth.control.ControlJson;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Makes the {@link RuntimeChoice} for a deployment. The workers' labels come from the leader's
+ * overview of the tenant, because an owner's key may not list workers.
+ */
+public final class WorkerLabels {
+    private static final int TIMEOUT_MS = 5_000;
+
+    private WorkerLabels() {}
+
+    /**
+     * Chooses the function's labels. Blocks, and does not fail if the workers are unknown.
+     *
+     * @param warnings receives all warnings, including those of the choice.
+     */
+    public static RuntimeChoice choose(
+            final AnyNode nodes,
+            final FunctionSettings settings,
+            final Manifest manifest,
+            final Consumer<String> warnings) {
+        List<String> workers = List.of();
+        try {
+            workers =
+                    parse(
+                            nodes.ask(
+                                    ControlChannel.request("/tenant", "tenant", settings.tenant()),
+                                    null,
+                                    TIMEOUT_MS));
+        } catch (final IOException ex) {
+            final SandboxOptions options = manifest.options();
+            if (!options.runtimeName().isEmpty() || !options.architecture().isEmpty()) {
+                warnings.accept(
+                        "the function may run on any version and architecture until it is deployed again, because the workers' labels are unknown: "
+                                + ex.getMessage());
+            }
+        }
+        final RuntimeChoice choice = RuntimeChoice.among(settings.labels(), manifest, workers);
+        choice.warnings().forEach(warnings);
+        return choice;
+    }
+
+    /** Returns the labels of each worker in an overview that is neither dead nor draining. */
+    static List<String> parse(final byte[] overview) throws IOException {
+        final List<String> labels = new ArrayList<>();
+        for (final JsonNode worker :
+                ControlJson.read(overview, JsonNode.class).path("tenant").path("workers")) {
+            if (!worker.has("labels")) {
+                throw new IOException("the leader runs release 0.2");
+            }
+            if (!worker.path("state").asText().matches("DEAD|DRAINING")) {
+                labels.add(worker.path("labels").asText());
+            }
+        }
+        return labels;
+    }
+}
