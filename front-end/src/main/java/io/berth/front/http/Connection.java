@@ -37,6 +37,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
@@ -50,6 +51,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final int USUAL_HEAD = 256;
     private static final long NOT_WAITING = Long.MIN_VALUE;
     private static final AsciiString REQUEST_ID = AsciiString.cached("x-amzn-RequestId");
+
+    private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
 
     private enum State {
         IDLE,
@@ -241,7 +244,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         try {
             request.chargeTo(tenant.join());
         } catch (final CompletionException ex) {
-            final LambdaError refusal = dispatcher.errorOf(request, ex);
+            final LambdaError refusal = dispatcher.refusalOf(request, ex);
             if (HttpUtil.getContentLength(head, 0L) > 0
                     || HttpUtil.isTransferEncodingChunked(head)) {
                 throw refusal;
@@ -305,15 +308,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
         sending = response;
         final long tookNs = System.nanoTime() - beganNs;
         traffic.onAnswer(response.status(), tookNs);
-        final HttpResponse head = headOf(response);
+        final boolean hasBody = !request.method().equals("HEAD") && response.allowsBody();
+        final HttpResponse head = headOf(response, hasBody);
         dispatcher.onResponse(request, response, tookNs);
-        final boolean hasBody = !request.method().equals("HEAD");
         request = null;
         if (!channel.isActive()) {
             dropAnswer();
         } else if (!hasBody) {
-            // Otherwise the encoder would write a final chunk, but a HEAD response has no body.
-            head.headers().remove(HttpHeaderNames.TRANSFER_ENCODING);
             response.abandon();
             channel.write(head, channel.voidPromise());
             write(LastHttpContent.EMPTY_LAST_CONTENT, this::finish);
@@ -342,7 +343,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private HttpResponse headOf(final Response response) {
+    private HttpResponse headOf(final Response response, final boolean hasBody) {
+        final String declared =
+                hasBody ? null : response.headers().get(HttpHeaderNames.CONTENT_LENGTH);
         final HttpHeaders headers =
                 response.headers()
                         .remove(HttpHeaderNames.CONNECTION)
@@ -351,7 +354,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!headers.contains(REQUEST_ID)) {
             headers.add(REQUEST_ID, request.id());
         }
-        if (response.chunks() == null) {
+        if (!hasBody) {
+            // The length is that of the body that a GET would get, if known (RFC 9110, 8.6).
+            if (response.body().length > 0 && response.allowsBody()) {
+                headers.addInt(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
+            } else if (declared != null && LENGTH.matcher(declared).matches()) {
+                headers.add(HttpHeaderNames.CONTENT_LENGTH, declared);
+            }
+        } else if (response.chunks() == null) {
             headers.addInt(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
         } else if (!isOldHttp) {
             headers.add(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
@@ -388,6 +398,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 .whenCompleteAsync(
                         (chunk, failure) -> {
                             if (failure != null) {
+                                dispatcher.onCutOff(failure);
                                 channel.close();
                             } else if (chunk == null) {
                                 endBody();

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Authenticates requests, passes them to their routes, and turns any failure into a response. */
@@ -16,6 +17,8 @@ final class Dispatcher {
     private final Consumer<String> log;
     private final TenantPool forLarge = new TenantPool("berth-front-large", HttpServer.THREADS);
 
+    private final Throttle misdirected =
+            new Throttle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
     private boolean requiresTls;
     private AccessLog accessLog;
 
@@ -50,6 +53,11 @@ final class Dispatcher {
      * Returns the result of that admission check, or null if the route has none.
      */
     CompletableFuture<String> admit(final Request request) {
+        // This comes before authentication, whose errors another service's SDK could not read.
+        final OtherService other = request.route().isInvocation() ? null : OtherService.of(request);
+        if (other != null) {
+            return CompletableFuture.failedFuture(refuse(request, other));
+        }
         final String tenant = gate.admit(request);
         if (requiresTls && !request.hasTls() && request.route().needsTls()) {
             throw LambdaError.denied("This front end requires TLS: use https:// in its URL.");
@@ -61,6 +69,26 @@ final class Dispatcher {
         } catch (final RuntimeException ex) {
             return CompletableFuture.failedFuture(ex);
         }
+    }
+
+    /** Returns the error for a request whose admission check failed. */
+    LambdaError refusalOf(final Request request, final Throwable failure) {
+        final LambdaError error = errorOf(request, failure);
+        // A function URL takes any request, but one that does not exist may be a bucket named
+        // "url".
+        return request.route().isInvocation()
+                        && error.status() == 403
+                        && OtherService.isSignedForS3(request)
+                ? refuse(request, OtherService.S3)
+                : error;
+    }
+
+    private LambdaError refuse(final Request request, final OtherService other) {
+        // SDKs show only the status of a response to HEAD, so the log has to give the reason.
+        if (request.method().equals("HEAD") && misdirected.admits("")) {
+            log.accept("HEAD from " + request.sourceIp() + " got 400: " + other.message());
+        }
+        return other.refusal(request);
     }
 
     /**
@@ -115,8 +143,7 @@ final class Dispatcher {
     }
 
     LambdaError errorOf(final Request request, final Throwable failure) {
-        final Throwable cause =
-                failure instanceof CompletionException ? failure.getCause() : failure;
+        final Throwable cause = causeOf(failure);
         if (cause instanceof final LambdaError error) {
             return error;
         }
@@ -126,6 +153,18 @@ final class Dispatcher {
                         "internal error in the front end; search its log for request "
                                 + request.id()
                                 + ".");
+    }
+
+    /** Logs why a streamed body ended early, unless its route has dealt with that. */
+    void onCutOff(final Throwable failure) {
+        final Throwable cause = causeOf(failure);
+        if (!(cause instanceof LambdaError)) {
+            tell("a streamed response", cause);
+        }
+    }
+
+    private static Throwable causeOf(final Throwable failure) {
+        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     void tell(final String what, final Throwable failure) {

@@ -16,6 +16,7 @@ public final class LambdaError extends RuntimeException {
     /** The error types whose JSON field Lambda spells {@code Message}, not {@code message}. */
     private static final Set<String> CAPITAL_MESSAGE =
             Set.of(
+                    "RecursiveInvocationException",
                     "ResourceNotFoundException",
                     "ServiceException",
                     "ServiceQuotaExceededException");
@@ -26,6 +27,7 @@ public final class LambdaError extends RuntimeException {
     private String reason;
     private long retryAfterSeconds;
     private String detail;
+    private Response inOtherProtocol;
 
     /** Creates an error. SDKs retry a request only if {@code status} is 429 or 5xx. */
     public LambdaError(final int status, final String type, final String message) {
@@ -131,6 +133,12 @@ public final class LambdaError extends RuntimeException {
         return this;
     }
 
+    /** Replaces the response, for a client that does not speak Lambda's protocol. */
+    LambdaError sentAs(final Response response) {
+        inOtherProtocol = response;
+        return this;
+    }
+
     public int status() {
         return status;
     }
@@ -140,6 +148,9 @@ public final class LambdaError extends RuntimeException {
     }
 
     public Response response() {
+        if (inOtherProtocol != null) {
+            return inOtherProtocol;
+        }
         final ObjectNode body = Json.object();
         if (reason != null) {
             body.put("Reason", reason);

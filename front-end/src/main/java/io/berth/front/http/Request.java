@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 /** An HTTP request with its fully buffered body. Not thread-safe. */
 public final class Request {
     public static final AsciiString SDK_INVOCATION_ID = AsciiString.cached("amz-sdk-invocation-id");
+    public static final AsciiString TRACE_ID = AsciiString.cached("X-Amzn-Trace-Id");
 
     private static final Pattern ID = Pattern.compile("[0-9a-f-]{36}");
     private static final Pattern ABSOLUTE_TARGET =

@@ -44,7 +44,8 @@ public final class Response {
     }
 
     /**
-     * Adds a header. The server overwrites Connection, Content-Length and Transfer-Encoding.
+     * Adds a header. The server overwrites Connection, Transfer-Encoding and, if it sends a body,
+     * Content-Length.
      *
      * @throws IllegalArgumentException if HTTP does not allow the name or the value.
      */
@@ -55,6 +56,11 @@ public final class Response {
 
     public int status() {
         return status;
+    }
+
+    /** Returns false for the statuses whose responses end after the headers. */
+    public boolean allowsBody() {
+        return status != 204 && status != 304;
     }
 
     public HttpHeaders headers() {

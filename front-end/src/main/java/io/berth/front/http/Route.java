@@ -20,6 +20,7 @@ public final class Route {
     private boolean needsTls = true;
     private boolean isForPage;
     private boolean runsFunction;
+    private boolean isKnown = true;
 
     Route(final String method, final String path, final Routes.Handler handler) {
         this.method = method;
@@ -74,6 +75,16 @@ public final class Route {
     public Route admittedBy(final Routes.Admission check) {
         admission = check;
         return this;
+    }
+
+    /** Marks the route that takes the requests which match no other. */
+    Route forUnknown() {
+        isKnown = false;
+        return this;
+    }
+
+    boolean isKnown() {
+        return isKnown;
     }
 
     /** Returns the route's admission check, or null if only the authenticator checks requests. */

@@ -32,7 +32,7 @@ public final class Routes {
     private final List<Route> routes = new ArrayList<>();
     private final Function<String, Executor> blocking;
     private final Route unknown =
-            new Route("*", "/*", Routes::refuse).open().admittedBy(Routes::refuse);
+            new Route("*", "/*", Routes::refuse).open().forUnknown().admittedBy(Routes::refuse);
 
     public Routes() {
         blocking = new TenantPool("berth-front-blocking", BLOCKING_THREADS)::of;
