@@ -4,6 +4,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Request;
 import io.berth.wire.CallAttributes;
+import io.berth.wire.TraceHeader;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import java.util.regex.Matcher;
@@ -26,8 +27,6 @@ public record Invocation(
     private static final AsciiString SDK_REQUEST = AsciiString.cached("amz-sdk-request");
     private static final AsciiString PHP_INVOCATION_ID =
             AsciiString.cached("aws-sdk-invocation-id");
-    private static final AsciiString TRACE_ID = AsciiString.cached("X-Amzn-Trace-Id");
-    private static final int MAX_TRACE_ID = 512;
 
     /** Creates a call that carries the request's ID, trace ID and SDK invocation ID. */
     public static Invocation of(
@@ -35,14 +34,14 @@ public record Invocation(
             final FunctionName function,
             final byte[] payload,
             final InvokeOptions options) {
-        final String traceId = request.headers().get(TRACE_ID, "");
+        final String traceId = request.headers().get(Request.TRACE_ID, "");
         final String sdkId = request.header(Request.SDK_INVOCATION_ID);
         final CallAttributes asked = options.attributes();
         final CallAttributes attributes =
                 new CallAttributes(
                         request.id(),
                         function.arn(),
-                        traceId.length() > MAX_TRACE_ID ? "" : traceId,
+                        traceId.length() > TraceHeader.MAX_LENGTH ? "" : traceId,
                         asked.clientContext(),
                         asked.wantsLogTail(),
                         asked.identity());

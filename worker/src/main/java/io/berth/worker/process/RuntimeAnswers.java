@@ -3,6 +3,7 @@ package io.berth.worker.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.wire.CallAttributes;
+import io.berth.wire.TraceHeader;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -56,14 +57,18 @@ final class RuntimeAnswers {
                                                 : given.invokedArn()))
                         .append("\r\nBerth-Invocation-Id: ")
                         .append(run.invocationId());
-        if (!given.traceId().isEmpty()) {
-            lines.append("\r\nLambda-Runtime-Trace-Id: ").append(ascii(given.traceId()));
-        }
+        lines.append("\r\nLambda-Runtime-Trace-Id: ").append(traceId(spec, run));
         if (!given.clientContext().isEmpty()) {
             lines.append("\r\nLambda-Runtime-Client-Context: ")
                     .append(ascii(given.clientContext()));
         }
         return RuntimeAnswer.of(lines.append("\r\n"), payload);
+    }
+
+    /** Returns the caller's trace ID, or a new one each time if the caller gave none. */
+    static String traceId(final SandboxSpec spec, final Run run) {
+        final String given = run.attributes().traceId();
+        return given.isBlank() ? TraceHeader.start(spec.name()) : ascii(given);
     }
 
     static RuntimeAnswer extensionRegistered(final SandboxSpec spec) {

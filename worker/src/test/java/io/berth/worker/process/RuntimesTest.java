@@ -18,9 +18,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,11 +82,12 @@ class RuntimesTest extends RealProcesses {
     @EnumSource(names = {"PYTHON", "NODE"})
     void shouldShowEachCallItsOwnTraceId(final Probe probe) throws IOException {
         try (Box box = start(probe, 1)) {
-            assertEquals("", box.call("trace").word());
+            final Set<String> made = new HashSet<>(Set.of(box.call("trace").word()));
             assertEquals("Root=1", box.call(0, "trace", TAIL.withTraceId("Root=1")).word());
-            assertEquals("", box.call("trace").word());
+            made.add(box.call("trace").word());
             assertEquals("retrace", box.call("retrace").word());
-            assertEquals("", box.call("trace").word());
+            made.add(box.call("trace").word());
+            assertEquals(3, made.stream().filter(id -> id.startsWith("Root=1-")).count());
         }
     }
 

@@ -1,0 +1,151 @@
+package io.berth.wire;
+
+import java.util.HexFormat;
+import java.util.Random;
+import java.util.StringJoiner;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A trace ID in Lambda's format: {@code Root=…;Parent=…;Sampled=0;Lineage=CALLS:MARK:REPEATS}. SDKs
+ * pass it on from one function to the next, so its lineage can reveal a recursive loop. Immutable.
+ *
+ * <p>Tracing libraries drop a lineage of any other shape, so it has room to watch only one
+ * function. The mark holds that function's hash and the number of calls since it last ran. As in
+ * Brent's cycle detection, the current function takes over once the watched one has been absent for
+ * half of the chain. A function inside a loop is therefore soon watched, and stays so.
+ */
+public final class TraceHeader {
+    /** How often a function may run in one chain of calls. */
+    public static final int MAX_RUNS = 16;
+
+    /** The maximum length of a header that this class writes. */
+    public static final int MAX_LENGTH = 512;
+
+    private static final int MAX_FIELDS_LENGTH = MAX_LENGTH - 128;
+    private static final int USUAL_LENGTH = 112;
+    private static final int MAX_CALLS = 32_767;
+    private static final int MAX_COUNT = 0xFF;
+    private static final HexFormat HEX = HexFormat.of();
+    private static final Pattern FIELD = Pattern.compile("[!-~]+");
+    private static final Pattern LINEAGE =
+            Pattern.compile("Lineage=(\\d{1,5}):(\\p{XDigit}{8}):(\\d{1,3})");
+
+    private final String fields;
+    private final int calls;
+    private final int mark;
+    private final int repeats;
+
+    private TraceHeader(final String fields, final int calls, final int mark, final int repeats) {
+        this.fields = fields;
+        this.calls = Math.min(calls, MAX_CALLS);
+        this.mark = mark;
+        this.repeats = Math.min(repeats, MAX_COUNT);
+    }
+
+    /** Returns the header of a new trace whose first call is to {@code NAME[:QUALIFIER]}. */
+    public static String start(final String function) {
+        final StringBuilder text = appendRoot(new StringBuilder(USUAL_LENGTH));
+        return text.append(';')
+                .append(newParent())
+                .append(";Sampled=0;Lineage=1:")
+                .append(HEX.toHexDigits(markOf(function)))
+                .append(":0")
+                .toString();
+    }
+
+    /** Returns the field {@code Root} of a new trace. */
+    public static String newRoot() {
+        return appendRoot(new StringBuilder()).toString();
+    }
+
+    private static StringBuilder appendRoot(final StringBuilder text) {
+        final Random random = ThreadLocalRandom.current();
+        return text.append("Root=1-")
+                .append(HEX.toHexDigits((int) (System.currentTimeMillis() / 1_000)))
+                .append('-')
+                .append(HEX.toHexDigits(random.nextInt()))
+                .append(HEX.toHexDigits(random.nextLong()));
+    }
+
+    private static String newParent() {
+        return "Parent=" + HEX.toHexDigits(ThreadLocalRandom.current().nextLong());
+    }
+
+    /**
+     * Reads a caller's header. Adds the fields that X-Ray's SDKs require, and drops those that are
+     * too long or not printable ASCII.
+     */
+    public static TraceHeader parse(final String text) {
+        String root = null;
+        String parent = null;
+        String sampled = "Sampled=0";
+        Matcher lineage = null;
+        final StringJoiner others = new StringJoiner(";", ";", "").setEmptyValue("");
+        int room = MAX_FIELDS_LENGTH;
+        for (final String part : text.split(";")) {
+            final String field = part.strip();
+            if (field.startsWith("Lineage=")) {
+                lineage = LINEAGE.matcher(field);
+            } else if (field.length() < room && FIELD.matcher(field).matches()) {
+                room -= field.length() + 1;
+                switch (field.substring(0, field.indexOf('=') + 1)) {
+                    case "Root=" -> root = field;
+                    case "Parent=" -> parent = field;
+                    case "Sampled=" -> sampled = field;
+                    default -> others.add(field);
+                }
+            }
+        }
+        final String fields =
+                String.join(
+                        ";",
+                        root == null ? newRoot() : root,
+                        parent == null ? newParent() : parent,
+                        sampled + others);
+        return lineage == null || !lineage.matches()
+                ? new TraceHeader(fields, 0, 0, 0)
+                : new TraceHeader(
+                        fields,
+                        Integer.parseInt(lineage.group(1)),
+                        HexFormat.fromHexDigits(lineage.group(2)),
+                        Integer.parseInt(lineage.group(3)));
+    }
+
+    /** Returns the header after one more call, which is to {@code NAME[:QUALIFIER]}. */
+    public TraceHeader enter(final String function) {
+        final int own = markOf(function);
+        if (calls > 0 && own == (mark & ~MAX_COUNT)) {
+            return new TraceHeader(fields, calls + 1, own, repeats + 1);
+        }
+        final int absent = (mark & MAX_COUNT) + 1;
+        return absent > MAX_COUNT || 2 * absent > calls
+                ? new TraceHeader(fields, calls + 1, own, 0)
+                : new TraceHeader(fields, calls + 1, mark + 1, repeats);
+    }
+
+    /** Returns whether the function last entered has already run {@link #MAX_RUNS} times. */
+    public boolean isLoop() {
+        return repeats >= MAX_RUNS && (mark & MAX_COUNT) == 0;
+    }
+
+    /** Returns the header with which the function of the next call is watched from zero. */
+    public TraceHeader handOver() {
+        return new TraceHeader(fields, calls, MAX_COUNT, 0);
+    }
+
+    /** All versions and aliases of a function have the same mark. */
+    private static int markOf(final String function) {
+        long hash = 0;
+        for (int i = 0; i < function.length() && function.charAt(i) != ':'; i++) {
+            hash = (hash + function.charAt(i)) * SplitMix.STEP;
+        }
+        return (int) SplitMix.mix(hash) & ~MAX_COUNT;
+    }
+
+    @Override
+    public String toString() {
+        return fields + ";Lineage=" + calls + ':' + HEX.toHexDigits(mark) + ':' + repeats;
+    }
+}
