@@ -141,7 +141,7 @@ def url_event(url: str) -> None:
         "ExTrA-HeadErs": "With WeiRd CapS",
         "User-Agent": "test/echo",
     }
-    rest = "pa2%Fth/1?q=query&multiQuery=foo&multiQuery=%2Fbar"
+    rest = "/pa2%25Fth/1?q=query&multiQuery=foo&multiQuery=%2Fbar"
     event = json.load(post(url, rest, {"foo": "bar"}, headers))
     seen = {
         "args": event["queryStringParameters"],

@@ -3,6 +3,7 @@ package io.berth.node;
 import io.berth.cluster.AuditPage;
 import io.berth.cluster.Failures;
 import io.berth.config.ProcessLog;
+import io.berth.logs.LogNote;
 import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
 import io.berth.node.control.AttemptRoute;
@@ -10,6 +11,7 @@ import io.berth.node.control.AuditRoute;
 import io.berth.node.control.CellLogsRoute;
 import io.berth.node.control.ControlServer;
 import io.berth.node.control.FunctionsRoute;
+import io.berth.node.control.LogNoteRoute;
 import io.berth.node.control.TenantRoute;
 import io.berth.node.repair.NodeRejoin;
 import io.berth.repeat.AttemptQuery;
@@ -179,6 +181,7 @@ public final class NodeLauncher {
         try {
             control.serveCode(node.codeKeeper());
             control.route(LogQuery.PATH, new CellLogsRoute(context.window()));
+            control.route(LogNote.PATH, new LogNoteRoute(context.window()));
             control.route(
                     FunctionsRoute.PATH,
                     new FunctionsRoute(context.window(), node.codeKeeper().store()));

@@ -15,11 +15,14 @@ import io.berth.front.http.AccessLog;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
+import io.berth.front.invoke.CallNotes;
 import io.berth.front.invoke.CallSlots;
 import io.berth.front.invoke.CapacityCheck;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Invoker;
+import io.berth.front.invoke.LoggedNotes;
 import io.berth.front.invoke.OnDemandClient;
+import io.berth.front.invoke.RecursionGuard;
 import io.berth.front.invoke.Streams;
 import io.berth.front.invoke.WorkerSizes;
 import io.berth.front.page.PageRoutes;
@@ -54,6 +57,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final CellClients cell;
     private final OnDemandClient secondClient;
     private final ControlPlane control;
+    private final RecursionGuard invoker;
     private final HttpServer server;
     private final BackgroundThread care = new BackgroundThread("berth-front-care", 0, this::care);
 
@@ -74,7 +78,10 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 settings.accessKeys() == null
                         ? new LoopbackAuthenticator()
                         : new KeyAuthenticator(settings.accessKeys(), Clock.systemUTC());
-        server = new HttpServer(routes(), gate, settings.limits(), log);
+        final AnyNode nodes = cell.anyNode();
+        final CallNotes notes = new LoggedNotes(nodes, log);
+        invoker = new RecursionGuard(toCluster(nodes), control.recursion(), notes);
+        server = new HttpServer(routes(nodes, notes), gate, settings.limits(), log);
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
         if (certificate != null) {
             server.requireTls(certificate::context);
@@ -97,21 +104,23 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         }
     }
 
-    private Routes routes() {
-        final Routes routes = new Routes();
-        final AnyNode nodes = cell.anyNode();
+    private Invoker toCluster(final AnyNode nodes) {
         final Invoker once =
                 new OnceInvoker(
                         new CallSlots(
                                 Invoker.of(cell.calls()), secondClient, ClientSettings.MAX_SLOTS),
                         new NodeAttemptLookup(nodes),
                         System::nanoTime);
-        final Invoker invoker = new CapacityCheck(once, new WorkerSizes(nodes));
+        return new CapacityCheck(once, new WorkerSizes(nodes));
+    }
+
+    private Routes routes(final AnyNode nodes, final CallNotes notes) {
+        final Routes routes = new Routes();
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
         new InvokeRoutes(invoker, streams, settings.calls(), cell::has).addTo(routes);
 
         control.addTo(routes);
-        new UrlRoutes(control.urls(), invoker, streams, settings.calls()).addTo(routes);
+        new UrlRoutes(control.urls(), invoker, streams, settings.calls(), notes).addTo(routes);
         new PageRoutes(nodes).addTo(routes);
         HealthRoutes.add(routes, this);
         return routes;
@@ -180,6 +189,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     @Override
     public void collect(final Samples samples) {
         server.collect(samples);
+        invoker.collect(samples);
         samples.add(
                 "berth_front_ready",
                 "1 if the cluster responds to this front end",

@@ -2,6 +2,7 @@ package io.berth.worker;
 
 import io.berth.code.CodeClient;
 import io.berth.config.ProcessLog;
+import io.berth.logs.LogNote;
 import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
 import io.berth.repeat.AttemptQuery;
@@ -21,6 +22,7 @@ import io.berth.worker.history.SourceKind;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.logs.LogsRoute;
+import io.berth.worker.logs.NotesRoute;
 import io.berth.worker.process.ProcessSandboxes;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.repeat.AttemptLedger;
@@ -160,6 +162,7 @@ public final class BerthWorker {
             final ProcessLog log) {
         final Map<String, WorkerRoute> routes = new HashMap<>();
         routes.put(LogQuery.PATH, new LogsRoute(logs, context.settings().name()));
+        routes.put(LogNote.PATH, new NotesRoute(logs));
         final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
         agent.protocol().admitBy(attempts);
         routes.put(AttemptQuery.PATH, attempts::answer);

@@ -5,6 +5,7 @@ import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.front.invoke.RecursionPolicies;
 import io.berth.front.url.UrlDirectory;
 import io.berth.wire.Qualifier;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 public final class ControlPlane {
     private final Catalog catalog;
     private final UrlDirectory urls;
+    private final RecursionRoutes recursion;
     private final FunctionLists lists;
     private final Consumer<String> log;
 
@@ -25,11 +27,17 @@ public final class ControlPlane {
         urls = new UrlDirectory(this::findUrl);
         catalog = new Catalog(cell, new Documents(cell.codeClient()), urls::forget);
         lists = new FunctionLists(catalog, cell.anyNode());
+        recursion = new RecursionRoutes(catalog);
     }
 
     /** Returns the directory of function URLs. */
     public UrlDirectory urls() {
         return urls;
+    }
+
+    /** Returns the functions' settings for recursive loops. */
+    public RecursionPolicies recursion() {
+        return recursion.policies;
     }
 
     private UrlDirectory.Entry findUrl(final FunctionName function) {
@@ -43,6 +51,7 @@ public final class ControlPlane {
         new TagRoutes(catalog).addTo(routes);
         new PolicyRoutes(catalog, log).addTo(routes);
         new UrlConfigRoutes(catalog).addTo(routes);
+        recursion.addTo(routes);
         addAbsent(routes);
     }
 

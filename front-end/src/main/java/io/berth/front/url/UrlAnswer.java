@@ -20,9 +20,14 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Converts a function's result to its URL's response. Invalid HTTP becomes a 502. */
+/**
+ * Converts a function's result to its URL's response. Invalid HTTP becomes a 502, and the reason
+ * goes to {@code onInvalid}.
+ */
 public final class UrlAnswer {
     /** The content type of streams that start with JSON (status, headers, cookies) and 8 NULs. */
     public static final String WITH_PRELUDE = "application/vnd.awslambda.http-integration-response";
@@ -47,7 +52,8 @@ public final class UrlAnswer {
     private UrlAnswer() {}
 
     /** Builds the response from a buffered result. */
-    public static Response whole(final String contentType, final byte[] result) {
+    public static Response whole(
+            final String contentType, final byte[] result, final Consumer<String> onInvalid) {
         try {
             if (contentType.equals(WITH_PRELUDE)) {
                 final int end = endOfPrelude(result);
@@ -67,26 +73,39 @@ public final class UrlAnswer {
                         Response.of(
                                 status(json),
                                 Response.JSON,
-                                json.path("isBase64Encoded").asBoolean()
-                                        ? Base64.getMimeDecoder().decode(body)
-                                        : body));
+                                json.path("isBase64Encoded").asBoolean() ? decode(body) : body));
             }
             return Response.of(
                     200,
                     Response.JSON,
                     json.isMissingNode() || json.isNull() ? result : bytesOf(json));
         } catch (final IllegalArgumentException | UncheckedIOException ex) {
+            onInvalid.accept(ex.getMessage());
             return failed();
+        }
+    }
+
+    private static byte[] decode(final byte[] body) {
+        try {
+            return Base64.getMimeDecoder().decode(body);
+        } catch (final IllegalArgumentException ex) {
+            throw new IllegalArgumentException(
+                    "isBase64Encoded is true, but the body is not base64", ex);
         }
     }
 
     /** Builds a streamed response. The future completes once the prelude or first chunk arrives. */
     public static CompletableFuture<Response> streamed(
-            final String contentType, final Chunks parts) {
+            final String contentType, final Chunks parts, final Consumer<String> onInvalid) {
         final Beginning beginning = new Beginning(contentType, parts);
         beginning.read();
         return beginning.answer.exceptionally(
                 failure -> {
+                    final Throwable cause =
+                            failure instanceof CompletionException ? failure.getCause() : failure;
+                    if (cause instanceof IllegalArgumentException) {
+                        onInvalid.accept(cause.getMessage());
+                    }
                     parts.abandon();
                     return failed();
                 });
@@ -140,10 +159,7 @@ public final class UrlAnswer {
                                 : Response.streamed(200, type, this));
                 return;
             }
-            if (part == null) {
-                answer.complete(failed());
-                return;
-            }
+            check(part != null, "the stream ended before its status and headers were complete");
             collected.writeBytes(part);
             final byte[] bytes = collected.toByteArray();
             final int end = endOfPrelude(bytes);
@@ -183,7 +199,9 @@ public final class UrlAnswer {
 
     private static JsonNode prelude(final byte[] bytes, final int end) {
         final JsonNode head = parse(bytes, Math.max(0, end));
-        check(head.isObject(), "no prelude");
+        check(
+                head.isObject(),
+                "the stream must start with a JSON object and 8 zero bytes, in at most 16 KiB");
         return head;
     }
 
@@ -200,22 +218,57 @@ public final class UrlAnswer {
     }
 
     private static int status(final JsonNode head) {
-        final int status = head.has(STATUS) ? Integer.parseInt(head.get(STATUS).asText()) : 200;
-        check(status >= 200 && status <= 599, "no final status");
+        final int status = head.has(STATUS) ? numberIn(head.get(STATUS)) : 200;
+        if (status < 200 || status > 599) {
+            throw new IllegalArgumentException(
+                    "statusCode must be from 200 to 599, but is " + head.get(STATUS));
+        }
         return status;
+    }
+
+    private static int numberIn(final JsonNode value) {
+        try {
+            return Integer.parseInt(value.asText());
+        } catch (final NumberFormatException ex) {
+            return -1;
+        }
     }
 
     private static Response withHeaders(final JsonNode head, final Response response) {
         final HttpHeaders headers = response.headers();
-        head.path("headers").forEachEntry((name, value) -> headers.set(name, valuesOf(value)));
-        headers.add("Set-Cookie", valuesOf(head.path("cookies")));
+        if (!response.allowsBody()) {
+            // After a 304, a cache would replace the type that it has stored with the default.
+            headers.remove("Content-Type");
+        }
+        head.path("headers").forEachEntry((name, value) -> addHeader(headers, name, value, true));
+        addHeader(headers, "Set-Cookie", head.path("cookies"), false);
         check(
                 headers.entries().stream()
                                 .mapToLong(one -> one.getKey().length() + one.getValue().length())
                                 .sum()
                         <= MAX_HEADER_BYTES,
-                "headers too long");
+                "the headers exceed 64 KiB");
         return response;
+    }
+
+    private static void addHeader(
+            final HttpHeaders headers,
+            final String name,
+            final JsonNode value,
+            final boolean replaces) {
+        try {
+            if (replaces) {
+                headers.remove(name);
+            }
+            headers.add(name, valuesOf(value));
+        } catch (final IllegalArgumentException ex) {
+            // The value is left out, because it may be a secret.
+            throw new IllegalArgumentException(
+                    "the header '"
+                            + name
+                            + "' has an invalid name, or a control character in its value",
+                    ex);
+        }
     }
 
     /** Returns header values with one char per UTF-8 byte, since each char is sent as one byte. */

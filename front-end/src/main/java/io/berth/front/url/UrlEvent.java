@@ -7,6 +7,7 @@ import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Caller;
 import io.berth.front.http.Json;
 import io.berth.front.http.Request;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
@@ -30,11 +31,12 @@ final class UrlEvent {
 
     /** Returns the event as JSON. {@code signer} is null if the URL is public. */
     static byte[] of(final Request request, final FunctionUrl url, final Caller signer) {
+        final String path = pathOf(request);
         final ObjectNode event =
                 Json.object()
                         .put("version", "2.0")
                         .put("routeKey", DEFAULT)
-                        .put("rawPath", request.rest())
+                        .put("rawPath", path)
                         .put("rawQueryString", request.rawQuery());
         for (final String line : request.headers().getAll("Cookie")) {
             Stream.of(line.split(";"))
@@ -51,7 +53,7 @@ final class UrlEvent {
                         (name, values) ->
                                 event.withObjectProperty("queryStringParameters")
                                         .put(name, String.join(",", values)));
-        event.set("requestContext", context(request, url, signer));
+        event.set("requestContext", context(request, url, path, signer));
         final String text = request.body().length == 0 ? "" : textOf(request);
         if (text == null) {
             event.put("body", request.body());
@@ -59,6 +61,21 @@ final class UrlEvent {
             event.put("body", text);
         }
         return Json.bytes(event.put("isBase64Encoded", text == null));
+    }
+
+    /** A URL ends in a slash, and callers often append a path that starts with another one. */
+    private static String pathOf(final Request request) {
+        final String rest = request.rest();
+        return rest.startsWith("//") ? rest.replaceFirst("/+", "/") : rest;
+    }
+
+    /** Returns the path without percent-encoding, or unchanged if its encoding is invalid. */
+    private static String decoded(final String path) {
+        try {
+            return QueryStringDecoder.decodeComponent(path.replace("+", "%2B"));
+        } catch (final IllegalArgumentException ex) {
+            return path;
+        }
     }
 
     /** Returns the body as text, or null if its content type is binary or it is not valid UTF-8. */
@@ -98,7 +115,7 @@ final class UrlEvent {
     }
 
     private static ObjectNode context(
-            final Request request, final FunctionUrl url, final Caller signer) {
+            final Request request, final FunctionUrl url, final String path, final Caller signer) {
         final Instant now = Instant.now();
         final ObjectNode context =
                 Json.object()
@@ -113,7 +130,7 @@ final class UrlEvent {
                         .put("timeEpoch", now.toEpochMilli());
         context.putObject("http")
                 .put("method", request.method())
-                .put("path", request.rest())
+                .put("path", decoded(path))
                 .put("protocol", "HTTP/1.1")
                 .put("sourceIp", request.sourceIp())
                 .put("userAgent", request.header("User-Agent"));

@@ -2,7 +2,6 @@ package io.berth.front.url;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Caller;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.LambdaError;
@@ -11,13 +10,16 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Shares;
 import io.berth.front.http.TenantPool;
+import io.berth.front.invoke.CallNotes;
 import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Outcomes;
 import io.berth.front.invoke.StreamedResult;
 import io.berth.front.invoke.Streams;
 import io.berth.wire.PayloadLimits;
+import io.berth.wire.TraceHeader;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Serves function URLs. */
@@ -35,17 +37,20 @@ public final class UrlRoutes {
     private final Invoker invoker;
     private final Streams streams;
     private final InvokeOptions options;
+    private final CallNotes notes;
     private final TenantPool forLarge = new TenantPool("berth-front-url-results", 2);
 
     public UrlRoutes(
             final UrlDirectory directory,
             final Invoker invoker,
             final Streams streams,
-            final InvokeOptions options) {
+            final InvokeOptions options,
+            final CallNotes notes) {
         this.directory = directory;
         this.invoker = invoker;
         this.streams = streams;
         this.options = options;
+        this.notes = notes;
     }
 
     public void addTo(final Routes routes) {
@@ -116,6 +121,9 @@ public final class UrlRoutes {
                         || !signer.tenant().equals(url.function().tenant()))) {
             throw FunctionUrl.forbidden();
         }
+        if (request.headers().get(Request.TRACE_ID, "").isEmpty()) {
+            request.headers().set(Request.TRACE_ID, TraceHeader.newRoot());
+        }
         final byte[] event = UrlEvent.of(request, url, signer);
         if (event.length > PayloadLimits.WHOLE) {
             throw LambdaError.tooLarge(
@@ -131,30 +139,56 @@ public final class UrlRoutes {
                         null,
                         0);
         return settings.isStreamed()
-                ? streams.open(call)
-                        .thenCompose(
-                                result ->
-                                        UrlAnswer.streamed(result.contentType(), new Whole(result)))
-                : invoker.invoke(call).thenCompose(result -> buffered(url.function(), result));
+                ? streams.open(call).thenCompose(result -> streamed(call, result))
+                : invoker.invoke(call).thenCompose(result -> buffered(call, result));
+    }
+
+    private CompletableFuture<Response> streamed(
+            final Invocation call, final StreamedResult stream) {
+        // Keep the payload from being held for as long as the stream lasts.
+        final Invocation bare =
+                new Invocation(call.function(), new byte[0], call.options(), null, 0);
+        return UrlAnswer.streamed(
+                stream.contentType(),
+                new Whole(stream, result -> noteFailure(bare, result)),
+                why -> noteInvalid(bare, stream.result().getNow(null), why));
+    }
+
+    private void noteInvalid(
+            final Invocation call, final InvocationResult result, final String why) {
+        notes.add(call, result, "the function URL returned 502 for an invalid response: " + why);
+    }
+
+    /** Not every failure is in the log yet: a result may be too large, or a runtime silent. */
+    private void noteFailure(final Invocation call, final InvocationResult result) {
+        final String type = result.attributes().errorType();
+        notes.add(
+                call,
+                result,
+                "a call of the function URL failed: " + (type.isEmpty() ? result.message() : type));
     }
 
     private CompletableFuture<Response> buffered(
-            final FunctionName function, final InvocationResult result) {
-        final LambdaError refusal = Outcomes.refusal(function, result);
+            final Invocation call, final InvocationResult result) {
+        final LambdaError refusal = Outcomes.refusal(call.function(), result);
         if (refusal != null) {
             throw refusal;
         }
+        if (!result.isOk()) {
+            noteFailure(call, result);
+            return CompletableFuture.completedFuture(UrlAnswer.failed());
+        }
         final Supplier<Response> answer =
                 () ->
-                        result.isOk()
-                                ? UrlAnswer.whole(
-                                        result.attributes().contentType(), result.payload())
-                                : UrlAnswer.failed();
+                        UrlAnswer.whole(
+                                result.attributes().contentType(),
+                                result.payload(),
+                                why -> noteInvalid(call, result, why));
         try {
             return CompletableFuture.supplyAsync(
                     answer,
                     result.payload().length > LARGE_RESULT
-                            ? forLarge.of(function.tenant())
+                            ? forLarge.of(call.function().tenant())
                             : Runnable::run);
         } catch (final LambdaError busy) {
             throw LambdaError.resultLost("too many results are waiting in this front end.");
@@ -162,14 +196,16 @@ public final class UrlRoutes {
     }
 
     /** Fails the stream at its end if the call failed, so a truncated body never looks complete. */
-    private record Whole(StreamedResult stream) implements Chunks {
+    private record Whole(StreamedResult stream, Consumer<InvocationResult> onFailure)
+            implements Chunks {
         @Override
         public CompletableFuture<byte[]> next() {
             return stream.next()
                     .thenApply(
                             part -> {
-                                if (part == null) {
-                                    stream.result().join().orThrow();
+                                if (part == null && !stream.result().join().isOk()) {
+                                    onFailure.accept(stream.result().join());
+                                    throw LambdaError.resultLost("the function failed.");
                                 }
                                 return part;
                             });

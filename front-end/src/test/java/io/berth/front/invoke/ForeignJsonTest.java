@@ -34,7 +34,7 @@ class ForeignJsonTest {
                 }
                 final byte[] json = Json.bytes(object);
                 assertEquals(JsonToken.START_OBJECT, InvokeInput.skim(json));
-                assertEquals(200, UrlAnswer.whole("", json).status());
+                assertEquals(200, UrlAnswer.whole("", json, why -> {}).status());
                 assertEquals("200 20", served.ask("POST /count", object.toString()).summary());
             }
             assertTrue(liveHeap() - before < 20 << 20);

@@ -9,6 +9,7 @@ import io.berth.front.http.Chunks;
 import io.berth.front.http.Response;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -22,6 +23,7 @@ class UrlAnswerTest implements Chunks {
 
     private final Deque<String> parts = new ArrayDeque<>();
     private final CompletableFuture<byte[]> later = new CompletableFuture<>();
+    private final List<String> reasons = new ArrayList<>();
     private boolean isAbandoned;
 
     @Override
@@ -40,7 +42,8 @@ class UrlAnswerTest implements Chunks {
     void shouldFindThePreludeWhereverItIsCutAndAnswerBeforeTheEnd() {
         for (int cut = 1; cut <= PRELUDE.length(); cut++) {
             parts.addAll(List.of(PRELUDE.substring(0, cut), PRELUDE.substring(cut) + "\0body"));
-            final Response answer = UrlAnswer.streamed(UrlAnswer.WITH_PRELUDE, this).getNow(null);
+            final Response answer =
+                    UrlAnswer.streamed(UrlAnswer.WITH_PRELUDE, this, reasons::add).getNow(null);
             assertEquals(202, answer.status());
             assertEquals(List.of("text/html"), answer.headers().getAll("Content-Type"));
             assertEquals(List.of("a", "b"), answer.headers().getAll("Set-Cookie"));
@@ -52,20 +55,39 @@ class UrlAnswerTest implements Chunks {
     @Test
     void shouldTakeThePreludeOffAResultThatComesWhole() {
         final Response answer =
-                UrlAnswer.whole(UrlAnswer.WITH_PRELUDE, (PRELUDE + "body").getBytes(UTF_8));
+                UrlAnswer.whole(
+                        UrlAnswer.WITH_PRELUDE, (PRELUDE + "body").getBytes(UTF_8), reasons::add);
         assertEquals("202 body", answer.status() + " " + new String(answer.body(), UTF_8));
     }
 
     @Test
     void shouldGiveUpAPreludeWithoutEnd() {
         parts.addAll(Collections.nCopies(5_000, "    "));
-        assertEquals(502, UrlAnswer.streamed(UrlAnswer.WITH_PRELUDE, this).getNow(null).status());
+        assertEquals(
+                502,
+                UrlAnswer.streamed(UrlAnswer.WITH_PRELUDE, this, reasons::add)
+                        .getNow(null)
+                        .status());
         assertTrue(isAbandoned);
+        assertTrue(reasons.get(0).contains("8 zero bytes"), reasons.toString());
+    }
+
+    @Test
+    void shouldSayThatAStreamEndedInItsPrelude() {
+        parts.add("{");
+        later.complete(null);
+        assertEquals(
+                502,
+                UrlAnswer.streamed(UrlAnswer.WITH_PRELUDE, this, reasons::add)
+                        .getNow(null)
+                        .status());
+        assertEquals(
+                List.of("the stream ended before its status and headers were complete"), reasons);
     }
 
     @Test
     void shouldAnswer502WhereTheFunctionFailsBeforeItsFirstByte() {
-        final CompletableFuture<Response> answer = UrlAnswer.streamed("", this);
+        final CompletableFuture<Response> answer = UrlAnswer.streamed("", this, reasons::add);
         later.completeExceptionally(new IOException());
         assertEquals(502, answer.getNow(null).status());
     }

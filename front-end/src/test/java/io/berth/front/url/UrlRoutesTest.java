@@ -43,6 +43,7 @@ class UrlRoutesTest implements Invoker, Authenticator {
             new FunctionUrl(new FunctionName("a shop", "", "f", "live"), "0".repeat(32)).path();
 
     private final List<Invocation> calls = new CopyOnWriteArrayList<>();
+    private final List<String> notes = new CopyOnWriteArrayList<>();
     private volatile UrlSettings settings = new UrlSettings(true, false, Json.object());
     private volatile String result = "1";
     private volatile EndReason refusal = EndReason.NONE;
@@ -57,7 +58,8 @@ class UrlRoutesTest implements Invoker, Authenticator {
                                 function -> new UrlDirectory.Entry("0".repeat(32), settings)),
                         this,
                         new Streams(this, 0),
-                        InvokeOptions.defaults())
+                        InvokeOptions.defaults(),
+                        (call, ended, text) -> notes.add(text))
                 .addTo(routes);
         served = new Served(routes, this, Served.ROOMY);
     }
@@ -174,6 +176,81 @@ class UrlRoutesTest implements Invoker, Authenticator {
             throws IOException {
         result = returned;
         assertEquals(answer.replace('\'', '"'), served.ask("GET " + URL, "").summary());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'statusCode':'OK'}|statusCode must be from 200 to 599, but is \"OK\"",
+                "{'statusCode':200,'body':'a','isBase64Encoded':true}|the body is not base64",
+                "{'statusCode':200,'headers':{'Content Type':'a'}}|the header 'Content Type' has",
+                "{'statusCode':200,'cookies':['a\\nb']}|the header 'Set-Cookie' has"
+            })
+    void shouldSayWhyAResponseIsInvalid(final String returned, final String reason)
+            throws IOException {
+        result = returned;
+        assertEquals(502, served.ask("GET " + URL, "").status());
+        assertEquals(1, notes.size());
+        assertTrue(notes.get(0).contains(reason), notes.get(0));
+    }
+
+    @Test
+    void shouldNoteAFailedCall() throws IOException {
+        refusal = EndReason.START_FAILED;
+        assertEquals(502, served.ask("GET " + URL, "").status());
+        assertEquals(List.of("a call of the function URL failed: "), notes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "HEAD|200,'headers':{'Content-Length':'1234'}|1234",
+                "HEAD|200,'headers':{'Content-Length':'many'}|",
+                "HEAD|200|",
+                "HEAD|200,'body':'four'|4",
+                "GET|304|",
+                "GET|304,'headers':{'Content-Length':1234}|1234",
+                "GET|204,'body':'four','headers':{'Content-Length':4}|",
+                "GET|200,'headers':{'Content-Length':1234}|0"
+            })
+    void shouldNotTakeTheLengthFromABodyThatIsNotSent(
+            final String method, final String returned, final String length) throws IOException {
+        result = "{'statusCode':" + returned + "}";
+        final Peer peer = served.connect();
+        for (int i = 0; i < 2; i++) {
+            final Peer.Answer answer = peer.send(Peer.request(method + ' ' + URL, "")).head();
+            assertEquals(returned.substring(0, 3), Integer.toString(answer.status()));
+            assertEquals(length, answer.headers().get("Content-Length"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "//hello,/hello,/hello",
+        "//,/,/",
+        "/a//b/,/a//b/,/a//b/",
+        "/a+b%20%C3%A4%25Ft,/a+b%20%C3%A4%25Ft,/a+b \u00e4%Ft",
+        "/100%,/100%,/100%"
+    })
+    void shouldStartThePathWithOneSlashAndDecodeIt(
+            final String rest, final String raw, final String decoded) throws IOException {
+        served.ask("GET " + URL + rest, "");
+        assertEquals(List.of(raw, decoded), event("/rawPath", "/requestContext/http/path"));
+    }
+
+    @Test
+    void shouldGiveEventAndCallTheSameTraceId() throws IOException {
+        served.ask("GET " + URL, "");
+        final String made = calls.get(0).options().attributes().traceId();
+        assertTrue(made.matches("Root=1-[0-9a-f]{8}-[0-9a-f]{24}"), made);
+        assertEquals(List.of(made), event("/headers/x-amzn-trace-id"));
+
+        served.ask("GET " + URL, "", "X-Amzn-Trace-Id: Root=own");
+        assertEquals(List.of("Root=own"), event("/headers/x-amzn-trace-id"));
     }
 
     @Test

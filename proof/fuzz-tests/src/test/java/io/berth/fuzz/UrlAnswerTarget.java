@@ -25,7 +25,7 @@ public final class UrlAnswerTarget {
 
     public static void fuzzerTestOneInput(final byte[] input) {
         for (final String type : List.of("", UrlAnswer.WITH_PRELUDE)) {
-            final Response answer = UrlAnswer.whole(type, input);
+            final Response answer = UrlAnswer.whole(type, input, why -> {});
             Findings.check(answer.status() >= 200 && answer.status() <= 599, "no final status");
             answer.headers()
                     .forEach(

@@ -257,7 +257,6 @@ class LambdaClientsTest {
                     lambda_runtime_error.Payload.stackTrace: missing
                     lambda_url_echo_http_fixture_default.headers.x-amzn-tls-cipher-suite: missing
                     lambda_url_echo_http_fixture_default.headers.x-amzn-tls-version: missing
-                    lambda_url_echo_http_fixture_default.headers.x-amzn-trace-id: missing
                     lambda_url_echo_http_fixture_default.headers.x-forwarded-prefix: not recorded
                     reserved_concurrency.retryAfterSeconds: not recorded
                     """,

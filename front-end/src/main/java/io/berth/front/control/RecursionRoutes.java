@@ -1,0 +1,81 @@
+package io.berth.front.control;
+
+import io.berth.code.Manifest;
+import io.berth.front.cell.FunctionName;
+import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
+import io.berth.front.http.Request;
+import io.berth.front.http.Response;
+import io.berth.front.http.Routes;
+import io.berth.front.invoke.RecursionPolicies;
+import io.berth.front.invoke.RecursionPolicies.Policy;
+import java.util.function.Supplier;
+
+/** The Lambda API routes for a function's recursion setting, which all its versions share. */
+final class RecursionRoutes {
+    static final String FIELD = "RecursiveLoop";
+    static final String ALLOW = "Allow";
+    static final String TERMINATE = "Terminate";
+
+    private static final String PATH = "/2024-08-31/functions/{name}/recursion-config";
+
+    private final Catalog catalog;
+    final RecursionPolicies policies = new RecursionPolicies(this::policyOf);
+
+    RecursionRoutes(final Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    void addTo(final Routes routes) {
+        routes.addBlocking("GET", PATH, this::get);
+        routes.addBlocking("PUT", PATH, this::put);
+    }
+
+    private Response get(final Request request) {
+        return answer(policyOf(nameOf(request)) == Policy.TERMINATE ? TERMINATE : ALLOW);
+    }
+
+    private Response put(final Request request) {
+        final FunctionName name = nameOf(request);
+        final String value = Input.of(request).require(FIELD).choice(FIELD, TERMINATE, ALLOW);
+        catalog.change(
+                name,
+                function -> {
+                    function.existing().edit().put(FIELD, value);
+                    return Catalog.Change.NOTES;
+                });
+        policies.forget(name);
+        return answer(value);
+    }
+
+    private static FunctionName nameOf(final Request request) {
+        final FunctionName name = FunctionName.of(request);
+        if (name.qualifier() != null) {
+            throw LambdaError.invalidParameter(
+                    "The recursion setting applies to all versions of a function. Specify a function name or an unqualified function ARN.");
+        }
+        return name;
+    }
+
+    private static Response answer(final String value) {
+        return Response.json(200, Json.object().put(FIELD, value));
+    }
+
+    private Policy policyOf(final FunctionName name) {
+        final StoredFunction function = catalog.read(name).existing();
+        return policyOf(
+                function, () -> catalog.documents.manifest(catalog.describe(function).settings()));
+    }
+
+    /**
+     * @param manifest supplies the manifest of the version in question, or null if it has none.
+     */
+    static Policy policyOf(final StoredFunction function, final Supplier<Manifest> manifest) {
+        final String set = function.as(null).note(FIELD).asText();
+        if (!set.isEmpty()) {
+            return set.equals(ALLOW) ? Policy.ALLOW : Policy.TERMINATE;
+        }
+        final Manifest code = manifest.get();
+        return code != null && code.options().isLegacy() ? Policy.LEGACY : Policy.TERMINATE;
+    }
+}
