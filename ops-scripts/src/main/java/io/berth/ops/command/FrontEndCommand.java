@@ -6,6 +6,7 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.metrics.HttpAddress;
+import io.berth.ops.ExpiryConverter;
 import io.berth.ops.Subcommands;
 import io.berth.ops.UserError;
 import io.berth.ops.install.HostAddress;

@@ -116,7 +116,8 @@ final class FunctionUrls {
         cell.changeVersions(what, versions -> versions.setDocument(edited));
     }
 
-    private static <T> T onNodes(final String what, final Supplier<T> access) {
+    /** Reads or stores a function's notes with the front end's code, and rewords its errors. */
+    static <T> T onNodes(final String what, final Supplier<T> access) {
         try {
             return access.get();
         } catch (final LambdaError ex) {

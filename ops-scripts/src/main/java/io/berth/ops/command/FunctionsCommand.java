@@ -45,6 +45,7 @@ import picocli.CommandLine.Option;
     FunctionsCommand.DescribeCommand.class,
     FunctionsCommand.DeleteCommand.class,
     FunctionUrlCommand.class,
+    FunctionRecursionCommand.class,
     VersionCommands.PublishCommand.class,
     VersionCommands.ListCommand.class,
     VersionCommands.AliasCommand.class,

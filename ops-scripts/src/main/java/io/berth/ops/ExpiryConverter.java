@@ -1,4 +1,4 @@
-package io.berth.ops.command;
+package io.berth.ops;
 
 import io.berth.front.access.AccessKeys;
 import java.time.Duration;
@@ -11,7 +11,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses a future time: a duration from now, a date, or a time with an offset. */
-final class ExpiryConverter implements ITypeConverter<Instant> {
+public final class ExpiryConverter implements ITypeConverter<Instant> {
     private static final Pattern DURATION = Pattern.compile("(\\d{1,6}) *([smhd])");
 
     @Override
