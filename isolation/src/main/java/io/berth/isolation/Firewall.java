@@ -75,8 +75,7 @@ final class Firewall {
     static String rules(final IsolationSettings settings, final List<InetAddress> ofHost) {
         final List<String> open = new ArrayList<>();
         settings.allowed().forEach(destination -> open.add(to(destination, "{ tcp, udp }")));
-        final URI url = settings.frontEnd();
-        if (url != null) {
+        for (final URI url : settings.endpoints().urls()) {
             final int usual = url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
             final int port = url.getPort() < 0 ? usual : url.getPort();
             resolve(url.getHost())

@@ -111,9 +111,8 @@ final class HostGuest implements Guest {
                         : Files.createDirectory(directory.resolve("tmp")).toString();
         final Map<String, String> environment =
                 new TreeMap<>(Map.of("TMPDIR", tmp, "HOME", tmp, "PATH", Programs.SYSTEM_PATH));
-        if (parts.frontEnd() != null) {
-            environment.put("AWS_ENDPOINT_URL", parts.network().translate(parts.frontEnd()));
-        }
+        environment.putAll(
+                parts.endpoints().variablesFor(spec.environment(), parts.network()::translate));
         environment.putAll(spec.environment());
         environment.put("AWS_LAMBDA_RUNTIME_API", port.runtimeApi());
         return environment;

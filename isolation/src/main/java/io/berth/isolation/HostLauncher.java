@@ -9,7 +9,6 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -50,7 +49,7 @@ final class HostLauncher implements Launcher {
             Limits.Factory limits,
             Workspace workspace,
             CpuLedger ledger,
-            URI frontEnd,
+            ServiceEndpoints endpoints,
             Consumer<String> warnings) {
         String codePath(final Path code) {
             return pathOf(code, GuestFiles.CODE);
@@ -165,7 +164,7 @@ final class HostLauncher implements Launcher {
                         limits,
                         workspace,
                         ledger,
-                        settings.frontEnd(),
+                        settings.endpoints(),
                         warnings);
         guests = new HostGuests(parts);
         chosen = kind;

@@ -2,8 +2,6 @@ package io.berth.isolation;
 
 import io.berth.config.ProcessProperties;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +16,7 @@ import java.util.stream.Stream;
  * @param nodes the nodes' ingress endpoints, unresolved.
  * @param workerPort the payload port, or 0 if there is none.
  * @param metricsPort the metrics port, or 0 if there is none.
- * @param frontEnd the URL of a front end that functions may reach, or null.
+ * @param endpoints the front end and other services that functions may reach.
  * @param allowed destinations that functions may reach, overriding all other rules.
  * @param denied destinations that functions may not reach, in addition to the cluster.
  * @param secrets files and directories that are hidden from all functions.
@@ -28,12 +26,11 @@ public record IsolationSettings(
         List<InetSocketAddress> nodes,
         int workerPort,
         int metricsPort,
-        URI frontEnd,
+        ServiceEndpoints endpoints,
         List<Destination> allowed,
         List<Destination> denied,
         List<Path> secrets) {
     static final String KIND = "berth.worker.isolation";
-    private static final String FRONT_END = "berth.worker.endpoint.url";
     private static final Pattern ENDPOINT = Pattern.compile("(?:\\d+=)?(.*):(\\d{1,5})");
 
     /** Returns the settings for a launcher that belongs to no cluster. */
@@ -52,7 +49,7 @@ public record IsolationSettings(
                 endpoints(properties, "berth.cluster.ingress").toList(),
                 port(properties, "berth.worker.endpoint"),
                 port(properties, "berth.http.address"),
-                frontEnd(properties.text(FRONT_END)),
+                ServiceEndpoints.of(properties),
                 destinations(properties, "berth.worker.network.allow"),
                 destinations(properties, "berth.worker.network.deny"),
                 Stream.of(
@@ -68,7 +65,7 @@ public record IsolationSettings(
 
     public IsolationSettings withKind(final LauncherKind other) {
         return new IsolationSettings(
-                other, nodes, workerPort, metricsPort, frontEnd, allowed, denied, secrets);
+                other, nodes, workerPort, metricsPort, endpoints, allowed, denied, secrets);
     }
 
     private static Stream<String> items(final ProcessProperties properties, final String key) {
@@ -106,22 +103,5 @@ public record IsolationSettings(
                                                         ProcessProperties.bad(
                                                                 key, item, Destination.FORM)))
                 .toList();
-    }
-
-    private static URI frontEnd(final String text) {
-        if (text == null) {
-            return null;
-        }
-        try {
-            final URI url = new URI(text);
-            if (text.matches("(?i)https?://.*")
-                    && url.getHost() != null
-                    && url.getPort() <= 0xFFFF) {
-                return url;
-            }
-        } catch (final URISyntaxException ignored) {
-            // Rejected below, like any other invalid value.
-        }
-        throw ProcessProperties.bad(FRONT_END, text, "a URL such as http://10.0.0.1:9000");
     }
 }

@@ -27,6 +27,7 @@ final class MadeUpHost {
                     "tcp/203.0.113.2/5432",
                     "tcp/203.0.113.130/8443",
                     "tcp/127.0.0.1/9000",
+                    "tcp/127.0.0.1/8000",
                     "tcp/127.0.0.1/6379");
     private static final List<String> CLOSED =
             List.of(
@@ -74,14 +75,22 @@ final class MadeUpHost {
         final IsolationSettings settings =
                 Scripts.settings(
                         Map.of(
-                                "berth.worker.isolation", "bubblewrap",
-                                "berth.cluster.ingress", "203.0.113.2:7000,localhost:7000",
-                                "berth.worker.endpoint", "198.51.100.1:7100",
-                                "berth.http.address", "0.0.0.0:7200",
-                                "berth.worker.endpoint.url", "http://localhost:9000",
+                                "berth.worker.isolation",
+                                "bubblewrap",
+                                "berth.cluster.ingress",
+                                "203.0.113.2:7000,localhost:7000",
+                                "berth.worker.endpoint",
+                                "198.51.100.1:7100",
+                                "berth.http.address",
+                                "0.0.0.0:7200",
+                                "berth.worker.endpoint.url",
+                                "http://localhost:9000",
+                                "berth.worker.service.endpoints",
+                                "dynamodb=http://127.0.0.1:8000",
                                 "berth.worker.network.allow",
-                                        "localhost:6379, 169.254.64.0/19, 203.0.113.130:8443",
-                                "berth.worker.network.deny", "203.0.113.129/25"));
+                                "localhost:6379, 169.254.64.0/19, 203.0.113.130:8443",
+                                "berth.worker.network.deny",
+                                "203.0.113.129/25"));
         final String before = hostsNetwork();
         try (Scripts scripts = new Scripts(settings, Path.of(arguments[0]), false)) {
             assertEquals(
@@ -103,6 +112,7 @@ final class MadeUpHost {
                     OPEN.contains(server) ? "answer" : "refused", ask(scripts, inside), server);
         }
         assertEquals("http://169.254.100.2:9000", scripts.run("echo $AWS_ENDPOINT_URL"));
+        assertEquals("http://169.254.100.2:8000", scripts.run("echo $AWS_ENDPOINT_URL_DYNAMODB"));
         assertEquals("answer", ask(scripts, "udp/$(cut -d' ' -f2 /etc/resolv.conf)/53"), "DNS");
         assertEquals(
                 "refused",

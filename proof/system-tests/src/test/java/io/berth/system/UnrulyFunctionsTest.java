@@ -111,7 +111,11 @@ class UnrulyFunctionsTest {
         final String function = create(128, 60);
         final IsolationSettings cell = IsolationSettings.of(ProcessProperties.load(workerFile()));
 
-        besideNeighbour(function, "call tcp " + cell.frontEnd().getPort()).orThrow();
+        besideNeighbour(
+                        function,
+                        "call tcp "
+                                + cell.endpoints().byVariable().get("AWS_ENDPOINT_URL").getPort())
+                .orThrow();
         for (final int port : List.of(cell.nodes().get(0).getPort(), cell.workerPort())) {
             assertFails(function, "call tcp " + port, "ConnectionRefusedError");
             assertFails(function, "call udp " + port, "ConnectionRefusedError");
