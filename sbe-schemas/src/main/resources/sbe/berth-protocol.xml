@@ -577,6 +577,7 @@
     <field name="memoryMb" id="11" type="uint32" description="memory of the sandbox"/>
     <field name="sandboxSlots" id="12" type="uint16" description="slots in the sandbox"/>
     <field name="kind" id="13" type="SandboxKind" description="what to start"/>
+    <field name="provisioned" id="16" type="uint8" sinceVersion="3" description="1: the sandbox counts towards provisioned concurrency"/>
     <data name="name" id="14" type="varString" description="name of the function, 1 to 64 bytes"/>
     <data name="code" id="15" type="varString" description="HANDLER: path of the jar, #, class name. SYNTHETIC: empty. At most 256 bytes"/>
   </sbe:message>
@@ -969,6 +970,23 @@
     </group>
     <data name="formerCode" id="17" type="varString" description="code that a rollback of the function brings back"/>
     <data name="document" id="18" type="varString" description="SHA-256 of what front ends keep of the function, 64 hex digits; empty: nothing"/>
+  </sbe:message>
+  <sbe:message name="SetTenantDocument" id="237" sinceVersion="3" description="Replaces the document of a tenant, if it is as last read; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <data name="tenant" id="2" type="varString" description="name of the tenant, which is created if necessary"/>
+    <data name="expected" id="3" type="varString" description="the document as last read"/>
+    <data name="document" id="4" type="varString" description="SHA-256 of the new document, 64 hex digits; empty: none"/>
+    <data name="note" id="5" type="varString" description="what has changed, for the audit log"/>
+  </sbe:message>
+  <sbe:message name="DescribeTenantDocument" id="238" sinceVersion="3" description="Asks for the document of a tenant">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <data name="tenant" id="2" type="varString" description="name of the tenant"/>
+  </sbe:message>
+  <sbe:message name="TenantDocument" id="239" sinceVersion="3" description="Answers DescribeTenantDocument">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
+    <data name="document" id="4" type="varString" description="SHA-256 of the document, 64 hex digits; empty: there is none, or no such tenant"/>
   </sbe:message>
 
   <!-- balancer to operator: 101 to 119 -->

@@ -24,6 +24,7 @@
     </composite>
     <type name="idleBins" primitiveType="uint16" length="240" description="counts"/>
     <type name="ZoneTimes" primitiveType="int64" length="64" description="a time for each zone"/>
+    <type name="Sha256Words" primitiveType="int64" length="4" description="a SHA-256 digest, 16 hex digits in each word"/>
   </types>
 
   <sbe:message name="SnapshotHeader" id="1" description="Opens a snapshot">
@@ -550,13 +551,14 @@
   <sbe:message name="FairShares" id="53" sinceVersion="3" description="What the record of the cluster lacks about the fair shares of tenants">
     <field name="turnsUntilNs" id="1" type="int64" description="until this cluster time, tenants within their shares also wait for their turns"/>
   </sbe:message>
-  <sbe:message name="TenantQuotas" id="54" sinceVersion="3" description="Quotas of the tenants that have any">
+  <sbe:message name="TenantSettings" id="54" sinceVersion="3" description="Quotas and documents of the tenants that have any">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the tenant"/>
       <field name="memoryQuotaMb" id="3" type="int32" description="most memory of all its sandboxes; 0: no quota"/>
       <field name="codeQuotaMb" id="4" type="int32" description="most stored code; 0: no quota"/>
       <field name="idleHead" id="5" type="int32" description="list of its functions with idle sandboxes, while it has a memory quota"/>
       <field name="idleTail" id="6" type="int32" description="the same list"/>
+      <field name="document" id="7" type="Sha256Words" description="digest of its document; all 0: none"/>
     </group>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">

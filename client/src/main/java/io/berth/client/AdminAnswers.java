@@ -17,6 +17,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SessionUseDecoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
 import io.berth.schemas.protocol.StoragePolicyReplyDecoder;
+import io.berth.schemas.protocol.TenantDocumentDecoder;
 import io.berth.schemas.protocol.TenantPageDecoder;
 import io.berth.schemas.protocol.VersionPageDecoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
@@ -174,6 +175,10 @@ final class AdminAnswers {
             case VersionPageDecoder.TEMPLATE_ID ->
                     AdminVersions.pageOf(
                             new VersionPageDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case TenantDocumentDecoder.TEMPLATE_ID ->
+                    new TenantDocumentDecoder()
+                            .wrapAndApplyHeader(buffer, offset, header)
+                            .document();
             case KeyPageDecoder.TEMPLATE_ID -> AdminKeys.copyOfPage(buffer, offset);
             default -> null;
         };

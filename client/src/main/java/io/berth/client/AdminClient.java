@@ -523,6 +523,11 @@ public final class AdminClient implements AutoCloseable {
         return new AdminVersions(this, questions);
     }
 
+    /** Returns the API for the documents of tenants. */
+    public AdminDocuments documents() {
+        return new AdminDocuments(this, questions);
+    }
+
     /**
      * Runs changes whose audit log entries name an access key in addition to this client's own key.
      * Below feature level 3 there is no audit log, and the changes are simply applied.

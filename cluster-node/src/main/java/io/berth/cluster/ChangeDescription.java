@@ -23,6 +23,7 @@ import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
+import io.berth.schemas.protocol.SetTenantDocumentDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
 import io.berth.wire.KeyOrder;
 import java.util.Locale;
@@ -38,6 +39,7 @@ import org.agrona.sbe.MessageDecoderFlyweight;
 final class ChangeDescription {
     private static final long NONE_RESERVED = 0xFFFF_FFFFL;
     private static final int SHORT_DIGEST = 12;
+    private static final int LONGEST_NOTE = 200;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StringJoiner details = new StringJoiner(" ");
@@ -124,6 +126,8 @@ final class ChangeDescription {
                 addQuota("memoryQuotaMb", set.memoryQuotaMb());
                 addQuota("codeQuotaMb", set.codeQuotaMb());
             }
+            case SetTenantDocumentDecoder.TEMPLATE_ID ->
+                    document(as(new SetTenantDocumentDecoder()));
             default -> {
                 return false;
             }
@@ -136,6 +140,18 @@ final class ChangeDescription {
         if (mb != SetTenantDecoder.memoryQuotaMbNullValue()) {
             add(name, mb);
         }
+    }
+
+    /** The note is the sender's claim, so it cannot choose the action or imitate other details. */
+    private void document(final SetTenantDocumentDecoder set) {
+        name("set-tenant-document", set.tenant(), "");
+        set.skipExpected();
+        add("document", startOf(set.document(), SHORT_DIGEST));
+        add("note", startOf(set.note().replaceAll("[^A-Za-z0-9:/._-]", "?"), LONGEST_NOTE));
+    }
+
+    private static String startOf(final String text, final int length) {
+        return text.substring(0, Math.min(text.length(), length));
     }
 
     private void versions(final ChangeFunctionDecoder change, final int newest) {
@@ -254,11 +270,7 @@ final class ChangeDescription {
     /** Adds the code. A process function's code is a manifest digest, shortened to a prefix. */
     private void code(final SandboxKind kind, final String code, final String labels) {
         add("kind", kind);
-        add(
-                "code",
-                kind == SandboxKind.PROCESS
-                        ? code.substring(0, Math.min(code.length(), SHORT_DIGEST))
-                        : code);
+        add("code", kind == SandboxKind.PROCESS ? startOf(code, SHORT_DIGEST) : code);
         add("labels", labels);
     }
 

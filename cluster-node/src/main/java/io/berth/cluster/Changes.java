@@ -20,6 +20,7 @@ import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
+import io.berth.schemas.protocol.SetTenantDocumentDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
 import org.agrona.DirectBuffer;
 
@@ -44,6 +45,7 @@ public final class Changes {
                     ChangeFunctionDecoder.TEMPLATE_ID,
                     DeployFunctionDecoder.TEMPLATE_ID,
                     SetTenantDecoder.TEMPLATE_ID,
+                    SetTenantDocumentDecoder.TEMPLATE_ID,
                     SetPolicyDecoder.TEMPLATE_ID,
                     SetBookingsDecoder.TEMPLATE_ID,
                     SetPerSandboxDecoder.TEMPLATE_ID,

@@ -9,6 +9,7 @@ import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeCellEpochDecoder;
+import io.berth.schemas.protocol.DescribeTenantDocumentDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
@@ -22,6 +23,7 @@ import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
 import io.berth.schemas.protocol.SetMaxPayloadDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
+import io.berth.schemas.protocol.SetTenantDocumentDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
@@ -176,6 +178,8 @@ public final class IngressAdapter {
                 || templateId == SetMaxPayloadDecoder.TEMPLATE_ID
                 || templateId >= ChangeFunctionDecoder.TEMPLATE_ID
                         && templateId <= ListVersionsDecoder.TEMPLATE_ID
+                || templateId == SetTenantDocumentDecoder.TEMPLATE_ID
+                || templateId == DescribeTenantDocumentDecoder.TEMPLATE_ID
                 || templateId == ListHeldCallsDecoder.TEMPLATE_ID
                 || templateId == RaiseCellEpochDecoder.TEMPLATE_ID
                 || templateId == DescribeCellEpochDecoder.TEMPLATE_ID;

@@ -1,6 +1,8 @@
 package io.berth.cluster;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.DocumentMessages.DescribeTenantDocument;
+import io.berth.placement.message.DocumentMessages.SetTenantDocument;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorRequests.CancelInvocation;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
@@ -45,6 +47,7 @@ import io.berth.schemas.protocol.DescribeCellEpochDecoder;
 import io.berth.schemas.protocol.DescribeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeInvocationDecoder;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
+import io.berth.schemas.protocol.DescribeTenantDocumentDecoder;
 import io.berth.schemas.protocol.DrainWorkerDecoder;
 import io.berth.schemas.protocol.EvacuateZoneDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
@@ -69,6 +72,7 @@ import io.berth.schemas.protocol.SetMaxPayloadDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
+import io.berth.schemas.protocol.SetTenantDocumentDecoder;
 import io.berth.schemas.protocol.UndrainWorkerDecoder;
 import io.berth.wire.RecordFields;
 import io.berth.wire.Route;
@@ -116,6 +120,9 @@ final class OperatorDecoder extends IngressDecoder {
             case ChangeFunctionDecoder.TEMPLATE_ID -> read(of(new ChangeFunctionDecoder()));
             case DeployFunctionDecoder.TEMPLATE_ID -> read(of(new DeployFunctionDecoder()));
             case ListVersionsDecoder.TEMPLATE_ID -> read(of(new ListVersionsDecoder()));
+            case SetTenantDocumentDecoder.TEMPLATE_ID -> read(of(new SetTenantDocumentDecoder()));
+            case DescribeTenantDocumentDecoder.TEMPLATE_ID ->
+                    read(of(new DescribeTenantDocumentDecoder()));
             default -> null;
         };
     }
@@ -200,6 +207,20 @@ final class OperatorDecoder extends IngressDecoder {
     /** Returns -1 (unchanged) for SBE's null value, which older messages also yield. */
     private int quota(final long megabytes) {
         return megabytes == SetTenantDecoder.memoryQuotaMbNullValue() ? -1 : toInt(megabytes);
+    }
+
+    /** Leaves out the note, which is only for the audit log. */
+    private SetTenantDocument read(final SetTenantDocumentDecoder m) {
+        return new SetTenantDocument(
+                session,
+                m.correlationId(),
+                text(m::getTenant),
+                text(m::getExpected),
+                text(m::getDocument));
+    }
+
+    private DescribeTenantDocument read(final DescribeTenantDocumentDecoder m) {
+        return new DescribeTenantDocument(session, m.correlationId(), text(m::getTenant));
     }
 
     private ListTenants read(final ListTenantsDecoder m) {

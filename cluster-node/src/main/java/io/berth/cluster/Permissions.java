@@ -23,6 +23,7 @@ import io.berth.schemas.protocol.DeployFunctionDecoder;
 import io.berth.schemas.protocol.DescribeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeInvocationDecoder;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
+import io.berth.schemas.protocol.DescribeTenantDocumentDecoder;
 import io.berth.schemas.protocol.ExplainDecoder;
 import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
@@ -41,6 +42,7 @@ import io.berth.schemas.protocol.ResolveFunctionDecoder;
 import io.berth.schemas.protocol.ResolveRouteDecoder;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
+import io.berth.schemas.protocol.SetTenantDocumentDecoder;
 import io.berth.schemas.protocol.StartProblemDecoder;
 import io.berth.schemas.protocol.WorkerEventsDecoder;
 import io.berth.schemas.protocol.WorkerGoodbyeDecoder;
@@ -111,6 +113,7 @@ final class Permissions {
                     DescribeFunctionDecoder.TEMPLATE_ID,
                     DescribeInvocationDecoder.TEMPLATE_ID,
                     ResolveRouteDecoder.TEMPLATE_ID,
+                    DescribeTenantDocumentDecoder.TEMPLATE_ID,
                     ListVersionsDecoder.TEMPLATE_ID ->
                     calls && isSound() && has(grant, tenant());
             case CreateFunctionDecoder.TEMPLATE_ID,
@@ -119,6 +122,7 @@ final class Permissions {
                     SetPerSandboxDecoder.TEMPLATE_ID,
                     CancelInvocationDecoder.TEMPLATE_ID,
                     ChangeFunctionDecoder.TEMPLATE_ID,
+                    SetTenantDocumentDecoder.TEMPLATE_ID,
                     DeployFunctionDecoder.TEMPLATE_ID ->
                     owns && isSound() && has(grant, tenant());
             case WorkerHelloDecoder.TEMPLATE_ID ->
@@ -158,6 +162,10 @@ final class Permissions {
                     heart.tenantOfInvocation(as(new CancelInvocationDecoder()).invocationId());
             case ChangeFunctionDecoder.TEMPLATE_ID -> as(new ChangeFunctionDecoder()).tenant();
             case DeployFunctionDecoder.TEMPLATE_ID -> as(new DeployFunctionDecoder()).tenant();
+            case SetTenantDocumentDecoder.TEMPLATE_ID ->
+                    as(new SetTenantDocumentDecoder()).tenant();
+            case DescribeTenantDocumentDecoder.TEMPLATE_ID ->
+                    as(new DescribeTenantDocumentDecoder()).tenant();
             default -> "";
         };
     }

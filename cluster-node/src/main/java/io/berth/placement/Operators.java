@@ -3,6 +3,8 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.message.ClientMessages.FunctionResolved;
+import io.berth.placement.message.DocumentMessages.SetTenantDocument;
+import io.berth.placement.message.DocumentMessages.TenantDocument;
 import io.berth.placement.message.OperatorMessages;
 import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.message.OperatorMessages.OperatorMessage;
@@ -49,6 +51,7 @@ public final class Operators {
     static final int TENANT_QUOTA_BYTES = 16;
     static final int MAX_LOOKED_AT = 1024;
     private static final int FIRST_CELL_EPOCH = 1;
+    private static final String ZERO_DIGEST = "0".repeat(64);
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -242,6 +245,54 @@ public final class Operators {
         core.functionService.setLimits(
                 index, request.concurrencyLimit(), request.weight(), request.maxQueued());
         answer(sessionId, correlationId, index, 0, RejectReason.NONE);
+    }
+
+    public void setTenantDocument(final SetTenantDocument request) {
+        if (!isRefused(request.sessionId(), request.correlationId())) {
+            answer(request.sessionId(), request.correlationId(), 0, 0, replaceDocument(request));
+        }
+    }
+
+    private RejectReason replaceDocument(final SetTenantDocument request) {
+        final String document = request.document();
+        if (!state.level.isAtLeast(3)) {
+            return RejectReason.UNSUPPORTED_VERSION;
+        }
+        // The table uses a digest of zeros for "no document".
+        if (!Limits.isName(request.tenant(), Limits.MAX_NAME_BYTES)
+                || !document.isEmpty()
+                        && (!Limits.isSha256(document) || document.equals(ZERO_DIGEST))) {
+            return RejectReason.INVALID_ARGUMENT;
+        }
+        final String current = documentOf(request.tenant());
+        if (current.equals(document)) {
+            return RejectReason.NONE; // a resend of the last change
+        }
+        if (!current.equals(request.expected())) {
+            return RejectReason.ALREADY_EXISTS;
+        }
+        final int tenant = core.functionService.tenantOrNew(request.tenant());
+        if (tenant == NONE) {
+            return RejectReason.TOO_MANY_TENANTS;
+        }
+        state.tenants.setDocument(tenant, document);
+        return RejectReason.NONE;
+    }
+
+    public void describeTenantDocument(
+            final long sessionId, final long correlationId, final String tenant) {
+        if (!state.level.isAtLeast(3)) {
+            answer(sessionId, correlationId, 0, 0, RejectReason.UNSUPPORTED_VERSION);
+            return;
+        }
+        final TenantDocument answer = new TenantDocument();
+        answer.document = documentOf(tenant);
+        send(answer, sessionId, correlationId);
+    }
+
+    private String documentOf(final String name) {
+        final int tenant = state.tenantsByName.getValue(name);
+        return tenant == NONE ? "" : state.tenants.document(tenant);
     }
 
     public void resolveFunction(

@@ -11,6 +11,7 @@ import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.OnBehalfOfEncoder;
+import io.berth.schemas.protocol.SetTenantDocumentEncoder;
 import io.berth.schemas.protocol.SetTenantEncoder;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
@@ -58,6 +59,25 @@ class AuditTest {
                         .toList());
         assertEquals(ANN.toString(), node.entries().get(0).publicKey());
         assertEquals(node.nowNs / 1_000_000 - 1_000, node.entries().get(0).timeMs());
+    }
+
+    @Test
+    void shouldRecordTheNoteOfADocumentWithoutLettingItImitateDetails() {
+        final Follower node = new Follower(3);
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final SetTenantDocumentEncoder set =
+                new SetTenantDocumentEncoder().wrapAndApplyHeader(buffer, 0, HEADER);
+        set.correlationId(1)
+                .tenant("shop")
+                .expected("")
+                .document("ab".repeat(32))
+                .note("publish-layer:a:1 role=x\n");
+
+        node.send(OPERATOR, bytes(buffer, set.limit()));
+
+        assertEquals(
+                "ann|shop|set-tenant-document||document=abababababab note=publish-layer:a:1?role?x?",
+                line(node.entries().get(0)));
     }
 
     @Test

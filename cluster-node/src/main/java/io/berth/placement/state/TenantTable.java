@@ -1,7 +1,8 @@
 package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.TenantEncoder;
-import io.berth.schemas.snapshot.TenantQuotasEncoder;
+import io.berth.schemas.snapshot.TenantSettingsEncoder;
+import java.util.HexFormat;
 
 /** Tenants and their concurrency. */
 public final class TenantTable extends RecordTable {
@@ -128,7 +129,7 @@ public final class TenantTable extends RecordTable {
     public static final LongColumn STOPPING_MB = ROW.word();
 
     static {
-        ROW.sinceLevel(3, new TenantQuotasEncoder());
+        ROW.sinceLevel(3, new TenantSettingsEncoder());
     }
 
     /** The limit on {@link #USED_MB} for new starts, or 0 for no quota. */
@@ -142,7 +143,39 @@ public final class TenantTable extends RecordTable {
 
     static final IntColumn IDLE_TAIL = ROW.index("idleTail");
 
+    /**
+     * The digest of the tenant's document, or zeros if it has none. It is not a text column,
+     * because texts are digested at every feature level.
+     */
+    private static final LongColumn[] DOCUMENT = ROW.words("document", 4);
+
+    private static final int WORD_DIGITS = 16;
+
     TenantTable() {
         super(ROW);
+    }
+
+    /** Returns the SHA-256 digest of the tenant's document, or an empty string if it has none. */
+    public String document(final int tenant) {
+        final StringBuilder digest = new StringBuilder();
+        long anyBits = 0;
+        for (final LongColumn word : DOCUMENT) {
+            anyBits |= get(tenant, word);
+            digest.append(HexFormat.of().toHexDigits(get(tenant, word)));
+        }
+        return anyBits == 0 ? "" : digest.toString();
+    }
+
+    /** Sets the digest, which has 64 hexadecimal digits or is empty. */
+    public void setDocument(final int tenant, final String digest) {
+        for (int i = 0; i < DOCUMENT.length; i++) {
+            final int from = i * WORD_DIGITS;
+            set(
+                    tenant,
+                    DOCUMENT[i],
+                    digest.isEmpty()
+                            ? 0
+                            : HexFormat.fromHexDigitsToLong(digest, from, from + WORD_DIGITS));
+        }
     }
 }

@@ -9,10 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One page of the stored files that functions reference: code, rollback code and front ends'
- * metadata documents. {@code next} is where the next page begins, or 0 on the last page.
+ * One page of the stored files that the state references.
+ *
+ * @param roots the functions' code, rollback code and metadata documents.
+ * @param tenantDocuments the documents of tenants.
+ * @param next where the next page begins, or 0 on the last page.
  */
-public record CodeRoots(List<Root> roots, int next) {
+public record CodeRoots(List<Root> roots, List<Root> tenantDocuments, int next) {
     /** Rows per page, few enough that copying a page delays no call noticeably. */
     static final int ROWS = 1_024;
 
@@ -22,10 +25,19 @@ public record CodeRoots(List<Root> roots, int next) {
     static CodeRoots page(final PlacementState state, final int from, final int mostRows) {
         final FunctionTable functions = state.functions;
         final DeploymentTable deployments = state.deployments;
-        final int rows = Math.max(functions.highWater(), deployments.highWater());
+        final TenantTable tenants = state.tenants;
+        final int rows =
+                Math.max(
+                        tenants.highWater(),
+                        Math.max(functions.highWater(), deployments.highWater()));
         final int end = Math.min(from + mostRows, rows);
         final List<Root> roots = new ArrayList<>();
+        final List<Root> tenantDocuments = new ArrayList<>();
         for (int row = from; row < end; row++) {
+            if (tenants.isLive(row)) {
+                tenantDocuments.add(
+                        new Root(tenants.get(row, TenantTable.NAME), tenants.document(row)));
+            }
             if (functions.isLive(row) && isStored(functions.get(row, FunctionTable.KIND))) {
                 roots.add(root(state, row, functions.get(row, FunctionTable.CODE)));
             }
@@ -41,7 +53,7 @@ public record CodeRoots(List<Root> roots, int next) {
                 roots.add(root(state, function, deployments.get(row, DeploymentTable.DOCUMENT)));
             }
         }
-        return new CodeRoots(roots, end == rows ? 0 : end);
+        return new CodeRoots(roots, tenantDocuments, end == rows ? 0 : end);
     }
 
     private static boolean isStored(final int kind) {

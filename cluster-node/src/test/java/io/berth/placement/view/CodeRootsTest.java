@@ -7,6 +7,7 @@ import io.berth.placement.Cell;
 import io.berth.placement.FunctionMaker;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.Publisher;
+import io.berth.placement.message.DocumentMessages.SetTenantDocument;
 import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.schemas.protocol.FunctionAction;
@@ -76,5 +77,14 @@ class CodeRootsTest {
         assertEquals(Set.of("acme 1", "acme 3", "acme 4", "acme d"), roots());
         operator.delete("f");
         assertEquals(Set.of(), roots());
+    }
+
+    @Test
+    void shouldNameTheDocumentOfATenantWithoutFunctions() {
+        operator.say(new SetTenantDocument(Cell.ADMIN, 1, "shop", "", "d".repeat(64)));
+
+        assertEquals(
+                List.of(new CodeRoots.Root("shop", "d".repeat(64))),
+                CodeRoots.page(cell.machine.state(), 0, CodeRoots.ROWS).tenantDocuments());
     }
 }

@@ -6,6 +6,7 @@ import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
+import io.berth.schemas.protocol.TenantDocumentDecoder;
 import io.berth.schemas.protocol.TenantPageDecoder;
 import io.berth.schemas.protocol.VersionPageDecoder;
 import io.berth.schemas.protocol.WorkerPageDecoder;
@@ -23,6 +24,7 @@ public final class ClientAdapters {
         InvocationPageDecoder.TEMPLATE_ID,
         PolicyReplyDecoder.TEMPLATE_ID,
         VersionPageDecoder.TEMPLATE_ID,
+        TenantDocumentDecoder.TEMPLATE_ID,
     };
 
     private ClientAdapters() {}

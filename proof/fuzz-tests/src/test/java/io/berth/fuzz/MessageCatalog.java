@@ -114,6 +114,7 @@ final class MessageCatalog {
         TEXTS.put("labels", "");
         TEXTS.put("code", "");
         TEXTS.put("document", "");
+        TEXTS.put("expected", "");
         TEXTS.put("tenant", "t");
         TEXTS.put("worker", "w");
     }

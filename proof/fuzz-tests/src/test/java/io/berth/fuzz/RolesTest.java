@@ -14,7 +14,8 @@ class RolesTest {
                     + " ListFunctions ListTenants ListInvocations ListHeldCalls QueryStatus"
                     + " DescribePolicy DescribeInvocation Explain";
     private static final String OF_CALLERS =
-            OF_ANY_TENANT + " ResolveFunction DescribeFunction ResolveRoute ListVersions";
+            OF_ANY_TENANT
+                    + " ResolveFunction DescribeFunction ResolveRoute ListVersions DescribeTenantDocument";
     private static final String OF_ANY_WORKER =
             "PeerVersion WorkerKeys WorkerPulse WorkerEvents WorkerResync WorkerReport"
                     + " WorkerGoodbye BookingUse StartProblem";
@@ -43,7 +44,7 @@ class RolesTest {
         assertPass(
                 OF_CALLERS
                         + " CreateFunction DeleteFunction SetBookings SetPerSandbox CancelInvocation"
-                        + " ChangeFunction DeployFunction",
+                        + " ChangeFunction DeployFunction SetTenantDocument",
                 AccessTarget.OWNER,
                 "t");
         assertPass(OF_ANY_TENANT + " CancelInvocation", AccessTarget.OWNER, "other");

@@ -30,6 +30,8 @@ public final class Coverage implements EntryObserver {
         }
         commands.put("changeFunction", 0L);
         commands.put("listVersions", 0L);
+        commands.put("setTenantDocument", 0L);
+        commands.put("describeTenantDocument", 0L);
     }
 
     @Override

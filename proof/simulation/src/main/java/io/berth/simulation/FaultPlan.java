@@ -95,6 +95,13 @@ final class FaultPlan {
                             world.operator.publisher::actAtRandom)
                     .next(1);
         }
+        if (world.settings.documents()) {
+            new Stream(
+                            "documents",
+                            random -> random.between(10 * MS, SECOND),
+                            world.operator::changeDocument)
+                    .next(1);
+        }
         if (world.settings.restores()) {
             final Restores restores = new Restores(world);
             new Stream(

@@ -5,6 +5,8 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.DocumentMessages.DescribeTenantDocument;
+import io.berth.placement.message.DocumentMessages.SetTenantDocument;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorRequests.CancelInvocation;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
@@ -106,6 +108,21 @@ final class SimulatedOperator extends SimulatedProcess {
         if (world.settings.sharing() && act.perMille(150)) {
             share(world.functions.any(act), act);
         }
+    }
+
+    /**
+     * Changes and reads a tenant's document. With few digests, changes often conflict or repeat.
+     */
+    void changeDocument(final SimulationRandom act) {
+        if (!initialised) {
+            return;
+        }
+        final List<String> digests = List.of("", "f".repeat(64), "0".repeat(63) + "1");
+        final String tenant = "t" + act.below(FunctionCatalog.TENANTS);
+        final String expected = digests.get(act.below(digests.size()));
+        final String document = digests.get(act.below(digests.size()));
+        say((session, id) -> new SetTenantDocument(session, id, tenant, expected, document));
+        say((session, id) -> new DescribeTenantDocument(session, id, tenant));
     }
 
     /** Returns the longest lease requested so far, or 0 if none was. */

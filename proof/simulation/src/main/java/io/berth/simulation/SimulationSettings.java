@@ -79,6 +79,11 @@ public record SimulationSettings(
         return bookings && (seed & 2_048) != 0;
     }
 
+    /** Returns whether an operator changes the documents of tenants, as in one seed of 16. */
+    boolean documents() {
+        return (seed & 1_920) == 1_792;
+    }
+
     /** Returns whether callers overload the CPUs, as in half of the FULL seeds with CPUs. */
     public boolean isSaturated() {
         return cpus && mix == Mix.FULL && seed % 3 == 1;

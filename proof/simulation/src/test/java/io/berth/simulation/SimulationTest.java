@@ -160,6 +160,17 @@ class SimulationTest {
         assertTrue(result.commands().get("changeFunction") > 0, result.toString());
     }
 
+    /** The second seed begins at level 2. */
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(longs = {1_792, 1_797})
+    void shouldKeepEveryPromiseWhereTenantsHaveDocuments(final long seed) {
+        final SimulationResult result =
+                new Simulation(SimulationSettings.withSeed(seed).withEntries(ENTRIES)).run();
+
+        assertTrue(result.commands().get("setTenantDocument") > 0, result.toString());
+    }
+
     /** In these seeds callers want more CPU than there is; the second begins at level 2. */
     @Tag("long")
     @Test

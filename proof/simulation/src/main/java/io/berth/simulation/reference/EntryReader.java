@@ -71,6 +71,15 @@ final class EntryReader {
             ofWorker(entry);
         } else if (command.has("clientId")) {
             ofClient(entry, said);
+        } else if (command.name().equals("describeTenantDocument") && cell.level >= 3) {
+            final String told = the("tenantDocument", said).argument("document");
+            if (!told.equals(documentOf(command))) {
+                throw new CheckFailure(
+                        "an operator is told the document "
+                                + told
+                                + " in place of "
+                                + documentOf(command));
+            }
         } else if (said.stream().anyMatch(one -> one.name().equals("adminResult"))) {
             ofOperator(command, the("adminResult", said));
         }
@@ -109,6 +118,7 @@ final class EntryReader {
                         yield "NONE";
                     }
                     case "setTenant" -> setTenant(command, result);
+                    case "setTenantDocument" -> setTenantDocument(command);
                     case "setPolicy" -> {
                         cell.change(command.<PolicySettings>argument("policy"));
                         yield "NONE";
@@ -204,6 +214,24 @@ final class EntryReader {
             tenant.maxQueued = (int) command.number("maxQueued");
         }
         return verdict;
+    }
+
+    private String setTenantDocument(final Call command) {
+        if (cell.level < 3) {
+            return "UNSUPPORTED_VERSION";
+        }
+        if (documentOf(command).equals(command.argument("document"))) {
+            return "NONE";
+        }
+        if (!documentOf(command).equals(command.argument("expected"))) {
+            return "ALREADY_EXISTS";
+        }
+        cell.tenant(command.argument("tenant")).document = command.argument("document");
+        return "NONE";
+    }
+
+    private String documentOf(final Call command) {
+        return cell.find(command.<String>argument("tenant")).document;
     }
 
     private String forget(final Call command) {

@@ -67,7 +67,7 @@ abstract class NaiveFleet extends NaiveState {
     }
 
     /** Returns the named tenant, or an unregistered tenant with default limits. */
-    private Tenant find(final String name) {
+    Tenant find(final String name) {
         final Tenant known = tenants.get(name);
         return known != null ? known : new Tenant(name, 0, settings.tenantConcurrency());
     }

@@ -66,6 +66,7 @@ final class NaiveRecords {
         int limit;
         int maxQueued = 100_000;
         int weight = 1;
+        String document = "";
 
         Tenant(final String name, final long index, final int limit) {
             this.name = name;

@@ -10,6 +10,8 @@ import io.berth.placement.message.ClientRequests.ClientResync;
 import io.berth.placement.message.ClientRequests.ClientResyncRequest;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.ClientRequests.Release;
+import io.berth.placement.message.DocumentMessages.DescribeTenantDocument;
+import io.berth.placement.message.DocumentMessages.SetTenantDocument;
 import io.berth.placement.message.OperatorRequests.CancelInvocation;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
@@ -56,16 +58,19 @@ public final class ModelRun {
     private final boolean books;
     private final boolean shares;
     private final boolean reports;
+    private final boolean hasDocuments;
     private long term = 1;
 
     /**
      * @param seed in every other eight of them clients and workers use bookings; in every other 32
-     *     sandboxes are shared; in every other 64 workers report load at random.
+     *     sandboxes are shared; in every other 64 workers report load at random; in every other
+     *     4,096 tenants have documents.
      */
     public ModelRun(final long seed) {
         books = (seed & 8) != 0;
         shares = (seed & 32) != 0;
         reports = (seed & 64) != 0;
+        hasDocuments = (seed & 4_096) != 0;
         entry = new ModelEntry(seed);
         random = entry.random;
         cell = entry.cell;
@@ -99,6 +104,9 @@ public final class ModelRun {
     /** One more command to both. */
     public void step() {
         passTime();
+        if (hasDocuments && random.nextInt(10) == 0) {
+            changeDocument();
+        }
         final int what = random.nextInt(1_000);
         if (what < 330) {
             invoke();
@@ -245,6 +253,18 @@ public final class ModelRun {
         final int weight = 1 + random.nextInt(3);
         final int maxQueued = random.nextInt(3) == 0 ? random.nextInt(8) : 1_000;
         entry.receive(new SetTenant(OPERATOR, 4, tenant, limit, weight, maxQueued));
+    }
+
+    /** Uses few digests, so that changes often succeed, conflict or repeat. One tenant is new. */
+    private void changeDocument() {
+        final String tenant =
+                random.nextInt(4) == 0 ? "dawn" : TENANTS[random.nextInt(TENANTS.length)];
+        entry.receive(new SetTenantDocument(OPERATOR, 11, tenant, anyDigest(), anyDigest()));
+        entry.receive(new DescribeTenantDocument(OPERATOR, 12, tenant));
+    }
+
+    private String anyDigest() {
+        return List.of("", "f".repeat(64), "0".repeat(63) + "1").get(random.nextInt(3));
     }
 
     private void cancelByOperator() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,11 @@ class PlacementModelTest {
     @ValueSource(longs = {64, 65, 72, 73, 96, 104})
     void shouldFollowAnyLoadReportAsItsTwin(final long seed) {
         run(seed);
+    }
+
+    @Test
+    void shouldReplaceDocumentsAsItsTwin() {
+        run(4_097);
     }
 
     private static void run(final long seed) {
