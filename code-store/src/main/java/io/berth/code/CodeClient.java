@@ -80,7 +80,7 @@ public final class CodeClient implements CodeSource {
         return code.digest();
     }
 
-    /** Stores an archive. Nodes keep it while a stored manifest refers to it. */
+    /** Stores an archive. Nodes keep it while a manifest or a tenant's document refers to it. */
     public void put(final String tenant, final Archive archive) throws IOException {
         new MajorityUpload(
                         new CodeKey(tenant, archive.digest()),
@@ -111,7 +111,7 @@ public final class CodeClient implements CodeSource {
                 code,
                 node -> {
                     try (OutputStream out = new LocalFile(file)) {
-                        copy(node, code, out, Archive.MAX_BYTES);
+                        copy(node, code, out, Archive.MAX_STORED_BYTES);
                     }
                     return file;
                 });

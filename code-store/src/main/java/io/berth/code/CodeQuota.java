@@ -21,7 +21,7 @@ public record CodeQuota(long megabytes, boolean isDocument) {
     ControlException refusal(final String tenant, final long storedBytes, final long moreBytes) {
         return new ControlException(
                 ControlException.FULL,
-                ("tenant %s stores %d KiB of code, and %d KiB more would exceed its quota of %d MB: delete functions or versions and wait 2 minutes, "
+                ("tenant %s stores %d KiB of code, and %d KiB more would exceed its quota of %d MB: delete functions, versions or layers and wait 2 minutes, "
                                 + "or raise the quota with 'berth tenants set --code-quota'")
                         .formatted(tenant, storedBytes >> 10, moreBytes >> 10, megabytes));
     }

@@ -71,7 +71,7 @@ public final class CodeStore {
 
         private boolean isOfSnapshot;
 
-        /** The archive that this file refers to, if any; null until the file has been read. */
+        /** The archives that this file refers to; null until the file has been read. */
         private volatile List<CodeKey> names;
 
         Stored(final Path path) throws IOException {
@@ -202,25 +202,36 @@ public final class CodeStore {
     /**
      * Marks the files that the replicated state refers to, and deletes long-unused files.
      *
+     * @param ofFunctions manifests and other documents of functions.
+     * @param ofTenants the documents of tenants.
      * @return the files that are in use but missing from this node.
      */
-    public Set<CodeKey> mark(final Collection<CodeKey> roots) throws IOException {
+    public Set<CodeKey> mark(
+            final Collection<CodeKey> ofFunctions, final Collection<CodeKey> ofTenants)
+            throws IOException {
         final long startNs = clockNs.getAsLong();
         final Set<CodeKey> missing = new LinkedHashSet<>();
-        for (final CodeKey root : roots) {
-            final List<CodeKey> named = namedBy(root);
-            if (named == null) {
-                missing.add(root);
-                continue;
-            }
-            for (final CodeKey archive : named) {
-                if (use(archive) == null) {
-                    missing.add(archive);
-                }
-            }
+        for (final CodeKey root : ofFunctions) {
+            mark(root, namedBy(root), missing);
+        }
+        for (final CodeKey root : ofTenants) {
+            mark(root, namedByTenant(root), missing);
         }
         sweep(startNs);
         return missing;
+    }
+
+    private void mark(final CodeKey root, final List<CodeKey> named, final Set<CodeKey> missing)
+            throws IOException {
+        if (named == null) {
+            missing.add(root);
+            return;
+        }
+        for (final CodeKey archive : named) {
+            if (use(archive) == null) {
+                missing.add(archive);
+            }
+        }
     }
 
     /** Retains the files that a new snapshot may refer to until the next snapshot, for backups. */
@@ -252,18 +263,31 @@ public final class CodeStore {
         }
     }
 
-    /** Returns the archive that a manifest refers to, if any, or null if the root is missing. */
+    /** Returns the archives that a manifest refers to, or null if the root is missing. */
     private List<CodeKey> namedBy(final CodeKey root) throws IOException {
         final Stored stored = use(root);
         if (stored != null && stored.names == null && check(stored)) {
-            stored.names =
-                    stored.length > Manifest.MAX_BYTES
-                            ? List.of()
-                            : Manifest.archiveIn(Files.readAllBytes(stored.path)).stream()
-                                    .map(archive -> new CodeKey(root.tenant(), archive))
-                                    .toList();
+            stored.names = keysOf(root, Manifest.archivesIn(contentOf(stored)));
         }
         return stored == null ? null : stored.names;
+    }
+
+    /** Like {@link #namedBy}, but not cached: a tenant's document can name thousands of files. */
+    private List<CodeKey> namedByTenant(final CodeKey root) throws IOException {
+        final Stored stored = use(root);
+        if (stored == null || stored.length <= Manifest.MAX_BYTES && !check(stored)) {
+            return null;
+        }
+        return keysOf(root, Manifest.archivesAnywhereIn(contentOf(stored)));
+    }
+
+    /** Returns no bytes for a file that is too long to be a document. */
+    private static byte[] contentOf(final Stored stored) throws IOException {
+        return stored.length > Manifest.MAX_BYTES ? new byte[0] : Files.readAllBytes(stored.path);
+    }
+
+    private static List<CodeKey> keysOf(final CodeKey root, final Collection<String> digests) {
+        return digests.stream().map(digest -> new CodeKey(root.tenant(), digest)).toList();
     }
 
     private synchronized Stored use(final CodeKey key) throws IOException {
@@ -329,7 +353,7 @@ public final class CodeStore {
                 throw new ControlException(
                         ControlException.FULL,
                         held + coming > mostBytes
-                                ? "its store of %d MiB is full: delete functions or versions and wait 2 minutes, or raise berth.code.max.size"
+                                ? "its store of %d MiB is full: delete functions, versions or layers and wait 2 minutes, or raise berth.code.max.size"
                                         .formatted(mostBytes >> 20)
                                 : "its disk has too little space for both code and the Raft log: free disk"
                                         + " space");

@@ -12,10 +12,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Everything that a worker needs to run a function in a process. The state machine stores the
@@ -40,6 +44,7 @@ public record Manifest(
 
     private static final int MAX_ENVIRONMENT_BYTES = 32 << 10;
     private static final int MAX_HANDLER_LENGTH = 256;
+    private static final String ARCHIVE = "archive";
     private static final String VARIABLE = "environment.";
     private static final String ATTRIBUTE = "attributes.";
 
@@ -138,7 +143,7 @@ public record Manifest(
             json.writeStartObject();
             json.writeStringField("tenant", tenant);
             json.writeStringField("runtime", runtime.text());
-            json.writeStringField("archive", archive);
+            json.writeStringField(ARCHIVE, archive);
             json.writeStringField("archiveBytes", Long.toString(archiveBytes));
             json.writeStringField("handler", handler);
             write(json, VARIABLE, environment);
@@ -158,7 +163,7 @@ public record Manifest(
             return new Manifest(
                     fields.get("tenant"),
                     FunctionRuntime.parse(fields.getOrDefault("runtime", "")),
-                    fields.get("archive"),
+                    fields.get(ARCHIVE),
                     Long.parseLong(fields.get("archiveBytes")),
                     fields.getOrDefault("handler", ""),
                     under(VARIABLE, fields),
@@ -169,9 +174,45 @@ public record Manifest(
         }
     }
 
-    /** Returns the archive digest in a document, even in a manifest of a later release. */
-    static Optional<String> archiveIn(final byte[] document) {
-        return Optional.ofNullable(fields(document).get("archive")).filter(Sha256::isDigest);
+    /** Returns the zips of code and layers in a document, even in a manifest of a later release. */
+    static List<String> archivesIn(final byte[] document) {
+        final Map<String, String> fields = fields(document);
+        return Stream.concat(
+                        Stream.of(ARCHIVE),
+                        IntStream.range(0, Layer.MAX_PER_FUNCTION)
+                                .mapToObj(i -> SandboxOptions.layerField(i, ARCHIVE)))
+                .map(fields::get)
+                .filter(Sha256::isDigest)
+                .toList();
+    }
+
+    /** Returns the digests in all fields named {@code archive}, at any depth of a JSON document. */
+    static Set<String> archivesAnywhereIn(final byte[] document) {
+        final Set<String> archives = new LinkedHashSet<>();
+        try (JsonParser json = JSON.createParser(new String(document, StandardCharsets.UTF_8))) {
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token == JsonToken.VALUE_STRING
+                        && ARCHIVE.equals(json.currentName())
+                        && Sha256.isDigest(json.getText())) {
+                    archives.add(json.getText());
+                }
+            }
+            return archives;
+        } catch (final IOException e) {
+            return Set.of();
+        }
+    }
+
+    /**
+     * Rejects code that is too large together with its layers.
+     *
+     * @param code null if the function keeps its zip, which then counts with its zipped size.
+     * @throws BadCode if they exceed {@link Archive#MAX_UNPACKED_BYTES}.
+     */
+    public void checkSizeWithLayers(final Archive code) {
+        if (!options.layers().isEmpty()) {
+            Layer.checkTotal(options.layers(), code == null ? archiveBytes : code.unpackedBytes());
+        }
     }
 
     /** Returns the string fields of a JSON object, or an empty map for any other input. */

@@ -98,6 +98,7 @@ public record SandboxOptions(
             fields.put(layerField(i, "version"), Long.toString(layer.version()));
             fields.put(layerField(i, "archive"), layer.archive());
             fields.put(layerField(i, "archiveBytes"), Long.toString(layer.archiveBytes()));
+            fields.put(layerField(i, "unpackedBytes"), Long.toString(layer.unpackedBytes()));
         }
         return fields;
     }
@@ -113,7 +114,8 @@ public record SandboxOptions(
                             fields.get(layerField(i, "name")),
                             Long.parseLong(fields.get(layerField(i, "version"))),
                             fields.get(layerField(i, "archive")),
-                            Long.parseLong(fields.get(layerField(i, "archiveBytes")))));
+                            Long.parseLong(fields.get(layerField(i, "archiveBytes"))),
+                            Long.parseLong(fields.get(layerField(i, "unpackedBytes")))));
         }
         return new SandboxOptions(
                 Boolean.parseBoolean(fields.get("legacy")),
@@ -128,7 +130,7 @@ public record SandboxOptions(
                 layers);
     }
 
-    private static String layerField(final int index, final String name) {
+    static String layerField(final int index, final String name) {
         return "layer." + index + "." + name;
     }
 }

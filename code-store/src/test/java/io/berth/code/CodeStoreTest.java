@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.control.ControlException;
 import io.berth.control.Sha256;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class CodeStoreTest {
 
     private Set<CodeKey> after(final long ns, final CodeKey... roots) throws IOException {
         nowNs += ns;
-        return store.mark(List.of(roots));
+        return store.mark(List.of(roots), List.of());
     }
 
     private Path file(final CodeKey key) {
@@ -110,6 +111,33 @@ class CodeStoreTest {
         assertHolds(archive, manifest);
         store.onSnapshot();
         after(0);
+        assertHolds();
+    }
+
+    @Test
+    void shouldKeepALayerWhileATenantOrAFunctionNamesIt() throws IOException {
+        final CodeKey layer = put((byte) 1);
+        final String json = "{\"layers\":{\"a\":[{\"archive\":\"%s\"},{\"archive\":\"%s\"}]}}";
+        final CodeKey document =
+                put(
+                        json.formatted(layer.digest(), key((byte) 2).digest())
+                                .getBytes(StandardCharsets.UTF_8));
+        nowNs += CodeStore.GRACE_NS;
+        assertEquals(
+                Set.of(key((byte) 2), key((byte) 3)),
+                store.mark(List.of(), List.of(document, key((byte) 3))));
+        assertHolds(layer, document);
+
+        final List<Layer> layers = List.of(new Layer("a", 1, layer.digest(), 1));
+        final CodeKey manifest =
+                put(
+                        Zips.manifest("shop", key((byte) 4).digest())
+                                .with(SandboxOptions.DEFAULTS.with(draft -> draft.layers = layers))
+                                .toBytes());
+        assertEquals(Set.of(key((byte) 4)), after(CodeStore.GRACE_NS, manifest));
+        assertHolds(layer, manifest);
+
+        after(CodeStore.GRACE_NS);
         assertHolds();
     }
 

@@ -5,20 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.control.Sha256;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ManifestTest {
     private static final String ZEROS = "0".repeat(64);
 
     @Test
     void shouldKeepItsStoredFormAndItsSecrets() throws IOException {
-        final Manifest manifest = Zips.manifest("shop", ZEROS);
+        final Manifest manifest = Zips.manifest("shop", ZEROS).with(SandboxOptions.LEGACY);
 
         assertEquals(
                 ("{'tenant':'shop','runtime':'python','archive':'"
@@ -28,6 +32,60 @@ class ManifestTest {
                 new String(manifest.toBytes(), StandardCharsets.UTF_8));
         assertEquals(manifest, Manifest.parse(manifest.toBytes()));
         assertFalse(manifest.toString().contains("cret"));
+    }
+
+    @Test
+    void shouldKeepEveryOptionAndNameTheZipsOfLayers() throws IOException {
+        final List<Layer> layers =
+                IntStream.rangeClosed(1, 5)
+                        .mapToObj(i -> new Layer("l" + i, i, ("" + i).repeat(64), 10 + i, 20 + i))
+                        .toList();
+        final Manifest manifest =
+                Zips.manifest("shop", ZEROS)
+                        .with(
+                                new SandboxOptions(
+                                        false,
+                                        "python3.12",
+                                        "arm64",
+                                        2048,
+                                        new LogSettings(true, "WARN", "DEBUG", "g"),
+                                        layers));
+
+        assertEquals(manifest, Manifest.parse(manifest.toBytes()));
+        assertEquals(
+                Stream.concat(Stream.of(ZEROS), layers.stream().map(Layer::archive)).toList(),
+                Manifest.archivesIn(manifest.toBytes()));
+    }
+
+    @Test
+    void shouldKeepTheDigestOfAManifestOfAnEarlierRelease() throws IOException {
+        final byte[] released =
+                ("{'tenant':'shop','runtime':'node','archive':'"
+                                + ZEROS
+                                + "','archiveBytes':'1','handler':'a.b'}")
+                        .replace('\'', '"')
+                        .getBytes(StandardCharsets.UTF_8);
+
+        final Manifest manifest = Manifest.parse(released);
+
+        assertEquals(SandboxOptions.LEGACY, manifest.options());
+        assertEquals(Sha256.of(released), manifest.digest());
+        assertFalse(
+                Manifest.parse(manifest.with(SandboxOptions.DEFAULTS).toBytes())
+                        .options()
+                        .isLegacy());
+    }
+
+    @Test
+    void shouldRefuseCodeThatIsTooLargeWithItsLayers(@TempDir final Path dir) throws IOException {
+        final Layer layer = new Layer("a", 1, ZEROS, 1, Archive.MAX_UNPACKED_BYTES - 1);
+        final Manifest manifest =
+                Zips.manifest("shop", ZEROS)
+                        .with(SandboxOptions.DEFAULTS.with(draft -> draft.layers = List.of(layer)));
+        final Archive twoBytes = Archive.of(Zips.of(dir, "a", "b"));
+
+        manifest.checkSizeWithLayers(Archive.of(Zips.of(dir, "a")));
+        assertThrows(BadCode.class, () -> manifest.checkSizeWithLayers(twoBytes));
     }
 
     @Test
@@ -59,7 +117,7 @@ class ManifestTest {
         final long before = liveHeap();
         for (int i = 0; i < 1_000; i++) {
             final String document = "{\"" + i + "n".repeat(40_000) + "\":1}";
-            assertTrue(Manifest.archiveIn(document.getBytes(StandardCharsets.UTF_8)).isEmpty());
+            assertTrue(Manifest.archivesIn(document.getBytes(StandardCharsets.UTF_8)).isEmpty());
         }
         assertTrue(liveHeap() - before < 20 << 20);
     }

@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * A background thread that keeps the node's code store in line with the state: it fetches code
- * deployed while the node was down and releases code that no function references.
+ * deployed while the node was down and releases code that nothing references.
  */
 public final class CodeKeeper implements AutoCloseable {
     private static final long START_POLL_MS = 100;
@@ -39,6 +39,8 @@ public final class CodeKeeper implements AutoCloseable {
     private String told = "";
 
     private volatile boolean hasFetched;
+
+    private record Roots(Set<CodeKey> ofFunctions, Set<CodeKey> ofTenants) {}
 
     public CodeKeeper(final BerthNode.Context ctx) {
         this.ctx = ctx;
@@ -122,30 +124,35 @@ public final class CodeKeeper implements AutoCloseable {
     }
 
     /** Returns the referenced code. Paging may miss an item, which the store's grace covers. */
-    private Set<CodeKey> roots() throws IOException {
-        final Set<CodeKey> roots = new LinkedHashSet<>();
+    private Roots roots() throws IOException {
+        final Roots roots = new Roots(new LinkedHashSet<>(), new LinkedHashSet<>());
         int next = 0;
         do {
             final int from = next;
             final CodeRoots page =
                     ctx.window().look(journal -> journal.directory().codeRoots(from));
-            page.roots().stream()
-                    .filter(root -> Sha256.isDigest(root.digest()))
-                    .forEach(root -> roots.add(new CodeKey(root.tenant(), root.digest())));
+            addKeys(page.roots(), roots.ofFunctions());
+            addKeys(page.tenantDocuments(), roots.ofTenants());
             next = page.next();
         } while (next > 0);
         return roots;
     }
 
+    private static void addKeys(final List<CodeRoots.Root> roots, final Set<CodeKey> keys) {
+        roots.stream()
+                .filter(root -> Sha256.isDigest(root.digest()))
+                .forEach(root -> keys.add(new CodeKey(root.tenant(), root.digest())));
+    }
+
     /** Fetches missing code. Returns a description of the failures, or an empty string. */
-    private String repair(final Set<CodeKey> roots) throws IOException {
+    private String repair(final Roots roots) throws IOException {
         final Set<CodeKey> tried = new HashSet<>();
         final List<String> failures = new ArrayList<>();
         boolean hasMore = true;
-        // Repeat, because a fetched manifest may reference an archive that is also missing.
+        // Repeat, because a fetched document may reference an archive that is also missing.
         while (hasMore) {
             hasMore = false;
-            final Collection<CodeKey> lacking = store.mark(roots);
+            final Collection<CodeKey> lacking = store.mark(roots.ofFunctions(), roots.ofTenants());
             int missing = lacking.size();
             ctx.storage().missingCode(missing);
             for (final CodeKey key : lacking) {

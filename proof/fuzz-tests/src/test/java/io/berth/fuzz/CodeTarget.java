@@ -4,7 +4,10 @@ import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.Layer;
+import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
+import io.berth.code.SandboxOptions;
 import io.berth.ops.UserError;
 import io.berth.ops.code.EnvFile;
 import java.io.ByteArrayOutputStream;
@@ -30,19 +33,30 @@ public final class CodeTarget {
     private CodeTarget() {}
 
     static List<byte[]> seeds() {
+        final String digest = "0".repeat(64);
+        final Manifest manifest =
+                new Manifest(
+                        "t",
+                        FunctionRuntime.NODE,
+                        digest,
+                        1,
+                        "a.b",
+                        Map.of("A", "b"),
+                        Map.of("c", "d"));
+        final SandboxOptions options =
+                new SandboxOptions(
+                        false,
+                        "nodejs22.x",
+                        "arm64",
+                        1024,
+                        new LogSettings(true, "WARN", "INFO", "g"),
+                        List.of(new Layer("l", 2, digest, 3, 4)));
         return List.of(
                 ENTRIES,
                 zipOf(ENTRIES),
                 "export A=b # c\nD=\"e\\n\nf\"\nG='h'".getBytes(StandardCharsets.UTF_8),
-                new Manifest(
-                                "t",
-                                FunctionRuntime.NODE,
-                                "0".repeat(64),
-                                1,
-                                "a.b",
-                                Map.of("A", "b"),
-                                Map.of("c", "d"))
-                        .toBytes());
+                manifest.toBytes(),
+                manifest.with(options).toBytes());
     }
 
     public static void fuzzerTestOneInput(final byte[] input) {

@@ -1,0 +1,91 @@
+package io.berth.code;
+
+import io.berth.client.AdminClient;
+import io.berth.client.AdminDocuments;
+import io.berth.client.AdminReply;
+import io.berth.control.ControlException;
+import java.io.IOException;
+import java.util.function.Function;
+
+/** Where a cluster keeps its tenants' files, and the digest of each tenant's document. */
+public interface TenantStorage {
+    /** Lends an admin client for one request, and translates the request's exceptions. */
+    interface Admin {
+        <T> T ask(Function<AdminClient, T> request);
+
+        /** Like {@link #ask}, for a request that the audit log records. */
+        default <T> T change(final Function<AdminClient, T> request) {
+            return ask(request);
+        }
+    }
+
+    /** Whether the cluster's feature level lets tenants have documents. */
+    boolean hasDocuments();
+
+    /** Returns the digest of the tenant's document, or an empty string if it has none. */
+    String digest(String tenant);
+
+    /** Replaces the digest. Returns false if it is no longer {@code expected}. */
+    boolean replace(String tenant, String expected, String digest, String note) throws IOException;
+
+    byte[] get(String tenant, String digest) throws IOException;
+
+    /** Stores a document and returns its digest. */
+    String put(String tenant, byte[] document) throws IOException;
+
+    void put(String tenant, Archive archive) throws IOException;
+
+    /** Returns the storage of a running cluster. */
+    static TenantStorage of(final CodeClient nodes, final Admin admin) {
+        return new TenantStorage() {
+            @Override
+            public boolean hasDocuments() {
+                return admin.ask(AdminClient::featureLevel) >= AdminDocuments.FEATURE_LEVEL;
+            }
+
+            @Override
+            public String digest(final String tenant) {
+                return admin.ask(client -> client.documents().read(tenant));
+            }
+
+            @Override
+            public boolean replace(
+                    final String tenant,
+                    final String expected,
+                    final String digest,
+                    final String note)
+                    throws IOException {
+                final AdminReply reply =
+                        admin.change(
+                                client ->
+                                        client.documents().replace(tenant, expected, digest, note));
+                return switch (reply.reason()) {
+                    case NONE -> true;
+                    case ALREADY_EXISTS -> false;
+                    case TOO_MANY_TENANTS ->
+                            throw new ControlException(
+                                    ControlException.FULL,
+                                    "the cluster has no room for another tenant: use an existing one");
+                    default ->
+                            throw new IOException(
+                                    "the cluster rejected the change: " + reply.reason());
+                };
+            }
+
+            @Override
+            public byte[] get(final String tenant, final String digest) throws IOException {
+                return nodes.get(tenant, digest);
+            }
+
+            @Override
+            public String put(final String tenant, final byte[] document) throws IOException {
+                return nodes.put(tenant, document);
+            }
+
+            @Override
+            public void put(final String tenant, final Archive archive) throws IOException {
+                nodes.put(tenant, archive);
+            }
+        };
+    }
+}
