@@ -23,6 +23,7 @@ import io.berth.ops.command.TopCommand;
 import io.berth.ops.command.WorkerCommand;
 import io.berth.ops.command.WorkersCommand;
 import io.berth.ops.command.ZonesCommand;
+import io.berth.ops.layers.LayersCommand;
 import io.berth.ops.output.Errors;
 import io.berth.transport.DriverStartException;
 import java.io.PrintStream;
@@ -50,6 +51,7 @@ import picocli.CommandLine.ParameterException;
     RunCommand.class,
     ClusterCommand.class,
     FunctionsCommand.class,
+    LayersCommand.class,
     TenantsCommand.class,
     WorkersCommand.class,
     ZonesCommand.class,

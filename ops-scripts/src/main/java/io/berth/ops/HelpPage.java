@@ -19,6 +19,7 @@ final class HelpPage extends Help {
 
             Work with functions:
               functions        Create, update, publish, roll back and delete functions
+              layers           Publish, list and delete layers that functions share
               invoke           Invoke a function and print its result
               logs             Show a function's logs
               explain          Explain why a call was throttled, queued or cold
@@ -68,6 +69,10 @@ final class HelpPage extends Help {
             berth functions publish hello
             berth functions alias hello live 1
             berth functions rollback hello
+            berth layers publish utils --code ./layer --runtime python3.12
+            berth layers list
+            berth layers describe shop/utils:3
+            berth layers delete utils:1
             berth invoke hello '{"name": "Ada"}'
             berth invoke hello:live --payload-file event.json --logs
             berth logs hello --follow

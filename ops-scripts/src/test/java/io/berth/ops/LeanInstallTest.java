@@ -21,6 +21,7 @@ class LeanInstallTest {
                 List.of(
                         "run",
                         "functions",
+                        "layers",
                         "invoke",
                         "logs",
                         "explain",

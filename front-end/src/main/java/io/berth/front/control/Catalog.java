@@ -42,6 +42,7 @@ final class Catalog {
 
     final CellClients cell;
     final Documents documents;
+    final Layers layers;
 
     private final Consumer<FunctionName> onChange;
 
@@ -54,6 +55,7 @@ final class Catalog {
             final Consumer<FunctionName> onChange) {
         this.cell = cell;
         this.documents = documents;
+        layers = new Layers(cell);
         this.onChange = onChange;
     }
 

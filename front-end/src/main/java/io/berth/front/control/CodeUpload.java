@@ -59,7 +59,8 @@ final class CodeUpload implements AutoCloseable {
                 try (OutputStream out = Files.newOutputStream(file)) {
                     parser.readBinaryValue(out);
                 }
-            } else if (name.equals("Code") && token == JsonToken.START_OBJECT) {
+            } else if ((name.equals("Code") || name.equals("Content"))
+                    && token == JsonToken.START_OBJECT) {
                 object.set(name, object(parser));
             } else {
                 object.set(name, Json.MAPPER.readTree(parser));

@@ -52,6 +52,8 @@ public final class ControlPlane {
         new PolicyRoutes(catalog, log).addTo(routes);
         new UrlConfigRoutes(catalog).addTo(routes);
         recursion.addTo(routes);
+        new LayerRoutes(catalog).addTo(routes);
+        new LayerPolicyRoutes(catalog).addTo(routes);
         addAbsent(routes);
     }
 
@@ -61,7 +63,6 @@ public final class ControlPlane {
         final String signers = "/2020-04-22/code-signing-configs";
         final String events = "/2019-09-25/functions/{name}/event-invoke-config";
         final String sources = "/2015-03-31/event-source-mappings";
-        final String layers = "/2018-10-31/layers";
         routes.addBlocking(
                 "GET",
                 signing,
@@ -92,10 +93,6 @@ public final class ControlPlane {
                         "FunctionEventInvokeConfigs",
                         sources,
                         "EventSourceMappings",
-                        layers,
-                        "Layers",
-                        layers + "/{name}/versions",
-                        "LayerVersions",
                         signers,
                         "CodeSigningConfigs")
                 .forEach(
@@ -112,9 +109,7 @@ public final class ControlPlane {
                         events,
                         "An EventInvokeConfig",
                         sources,
-                        "An event source mapping",
-                        layers,
-                        "A layer")
+                        "An event source mapping")
                 .forEach(
                         (path, what) ->
                                 routes.add(

@@ -92,7 +92,11 @@ final class Documents {
     }
 
     Chunks download(final Manifest manifest) {
-        return access(() -> downloads.open(manifest.tenant(), manifest.archive()));
+        return download(manifest.tenant(), manifest.archive());
+    }
+
+    Chunks download(final String tenant, final String archive) {
+        return access(() -> downloads.open(tenant, archive));
     }
 
     private byte[] get(final String tenant, final String digest) throws IOException {

@@ -155,7 +155,7 @@ final class PolicyRoutes {
         }
     }
 
-    private static Object principal(final String said) {
+    static Object principal(final String said) {
         if (said.equals("*")) {
             return said;
         }

@@ -408,6 +408,11 @@ public class AdminSession implements AutoCloseable {
                 });
     }
 
+    /** Sends any request. {@code what} completes the phrase "cannot …" in an error message. */
+    public <T> T ask(final String what, final Function<AdminClient, T> request) {
+        return asking(what, () -> request.apply(client));
+    }
+
     public CellStatus status() {
         return asking("get the status", client::status);
     }

@@ -174,7 +174,7 @@ public final class ConnectOptions {
     }
 
     /** Returns a client for the nodes' code store. */
-    CodeClient code() {
+    public CodeClient code() {
         final ClusterHandle cluster = handle();
         return new CodeClient(cluster.ingress(), cluster::identity);
     }

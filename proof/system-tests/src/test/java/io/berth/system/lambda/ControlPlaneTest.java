@@ -1,6 +1,7 @@
 package io.berth.system.lambda;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,17 +20,20 @@ import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.front.http.Json;
 import io.berth.ops.Await;
+import io.berth.ops.BerthCommand;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.system.Said;
 import io.berth.wire.Route;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +56,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -331,6 +336,74 @@ class ControlPlaneTest {
         assertTrue(names.contains(function), names::toString);
         ask("DELETE <it>");
         assertEquals(404, send("GET <it>").join().statusCode());
+    }
+
+    @Test
+    void shouldNumberLayersThatArePublishedAtOnceAndListThemPageByPage() {
+        final String versions = "/2018-10-31/layers/<f>/versions";
+        assertEquals(
+                Map.of(201, 8L),
+                atOnce(
+                        "POST "
+                                + versions
+                                + " {Content:{ZipFile:'<other>'},CompatibleRuntimes:['ruby3.#']}"));
+
+        final JsonNode first = ask("GET " + versions + "?MaxItems=5");
+        final JsonNode second =
+                ask("GET " + versions + "?Marker=" + first.path("NextMarker").asText());
+        final JsonNode matching = ask("GET /2018-10-31/layers?CompatibleRuntime=ruby3.4");
+
+        assertEquals(List.of("8", "7", "6", "5", "4"), first.findValuesAsText("Version"));
+        assertEquals(List.of("3", "2", "1"), second.findValuesAsText("Version"));
+        assertEquals(List.of(function), matching.findValuesAsText("LayerName"));
+        assertEquals(
+                "ruby3.4",
+                matching.at("/Layers/0/LatestMatchingVersion/CompatibleRuntimes/0").asText());
+    }
+
+    @Test
+    void shouldShareLayersWithTheCommandLine(@TempDir final Path dir) throws Exception {
+        final Path zip = Files.write(dir.resolve("layer.zip"), Base64.getDecoder().decode(ECHO));
+
+        assertEquals(
+                1,
+                layers(0, "publish", function, "--code", zip.toString()).path("version").asInt());
+        final URI location =
+                URI.create(
+                        ask("GET /2018-10-31/layers/<f>/versions/1")
+                                .at("/Content/Location")
+                                .asText());
+        assertArrayEquals(
+                Files.readAllBytes(zip),
+                HTTP.send(
+                                HttpRequest.newBuilder(location).build(),
+                                HttpResponse.BodyHandlers.ofByteArray())
+                        .body());
+
+        ask("POST /2018-10-31/layers/<f>/versions {Content:{ZipFile:'<other>'},Description:'new'}");
+        assertEquals("new", layers(0, "describe", function).path("description").asText());
+        layers(0, "delete", "default/" + function + ":1");
+        layers(1, "delete", function + ":1");
+        assertEquals(List.of("2"), layers(0, "list", function).findValuesAsText("version"));
+
+        layers(0, "publish", function + "/first", "--code", zip.toString());
+        assertTrue(layers(0, "list").findValuesAsText("tenant").contains(function));
+    }
+
+    private static JsonNode layers(final int exitCode, final String... words) {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        final ByteArrayOutputStream err = new ByteArrayOutputStream();
+        final List<String> args = new ArrayList<>(List.of(words));
+        args.add(0, "layers");
+        args.addAll(List.of("--ingress", cell.cluster().ingress(), "--json"));
+        assertEquals(
+                exitCode,
+                BerthCommand.execute(
+                        new PrintStream(out, true, UTF_8),
+                        new PrintStream(err, true, UTF_8),
+                        args.toArray(String[]::new)),
+                err::toString);
+        return parse(out.toString(UTF_8));
     }
 
     @Test

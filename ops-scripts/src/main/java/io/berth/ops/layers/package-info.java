@@ -1,0 +1,2 @@
+/** The command {@code berth layers}. */
+package io.berth.ops.layers;
