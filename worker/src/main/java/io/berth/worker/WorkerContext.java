@@ -109,7 +109,9 @@ public record WorkerContext(
                         .with(
                                 s ->
                                         s.labelsWithRuntimes =
-                                                processes.addLabels(s.labels, properties::warn));
+                                                processes
+                                                        .runtimes()
+                                                        .labelsToTry(s.labels, properties::warn));
         final WorkerContext context =
                 new WorkerContext(
                         settings,

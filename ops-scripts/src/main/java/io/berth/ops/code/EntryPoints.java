@@ -3,6 +3,7 @@ package io.berth.ops.code;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
+import io.berth.worker.runtime.RuntimeSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -14,17 +15,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Detects a function's runtime and handler in its code. Fails if the best candidates tie. */
 final class EntryPoints {
     private static final Pattern SCRIPT =
             Pattern.compile(
-                    "((src|dist|build)/)?(?!test_|conftest|.*[._](test|spec|config)\\.)[^/]+\\.(py|[mc]?js)");
+                    "((src|dist|build)/)?(?!test_|conftest|.*[._](test|spec|config)\\.)[^/]+\\.(py|[mc]?js|rb)");
     private static final Pattern OWN_CLASS =
             Pattern.compile(
                     "(?!META-INF/|com/amazonaws/|software/amazon/|io/berth/worker/)[^$]+\\.class");
@@ -37,9 +38,18 @@ final class EntryPoints {
     private static final Pattern NODE =
             Pattern.compile(
                     "\\bexports\\.(?!_)(\\w++)\\s*=|\\bexport\\s+(?:async\\s+)?(?:function|const|let|var)\\s+(\\w++)|\\b(?:exports\\s*[=,]|_exports,|export)\\s*\\{[^}]{0,500}?\\b(handler|lambdaHandler)\\b");
+
+    /** A handler takes Lambda's keyword arguments. In a class or module, it is a class method. */
+    private static final Pattern RUBY =
+            Pattern.compile("^( *)def +(self\\.)?(\\w+)[ (]+(?:(?:event|context):|\\*\\*)");
+
+    private static final Pattern RUBY_SCOPE =
+            Pattern.compile("^( *)(?:class|module) +([A-Z][\\w:]*)");
+    private static final Pattern PROGRAM = Pattern.compile("(bin/)?[^/.]+");
     private static final String BERTH = "io/berth/worker/function/FunctionHandler";
     private static final String LAMBDA = "com/amazonaws/services/lambda/runtime/";
     private static final int MAX_NAMED = 4;
+    private static final int RANKS = 8;
 
     private final EntryPoint given;
     private final Map<String, ClassHead> classes = new TreeMap<>();
@@ -64,6 +74,9 @@ final class EntryPoints {
                     name -> SCRIPT.matcher(name).matches() || OWN_CLASS.matcher(name).matches(),
                     search::look);
             search.classes.keySet().forEach(search::lookAtClass);
+            if (search.found.isEmpty()) {
+                search.findPrograms(archive, PROGRAM.asMatchPredicate());
+            }
         } else {
             search.findRuntime(archive);
         }
@@ -92,10 +105,25 @@ final class EntryPoints {
         if (given.runtime() != null) {
             add(1, given);
         }
-        Stream.of(FunctionRuntime.PYTHON, FunctionRuntime.NODE, FunctionRuntime.JAVA)
+        RuntimeSettings.INTERPRETED.stream()
                 .map(runtime -> new EntryPoint(runtime, given.handler()))
                 .filter(entry -> entry.isIn(archive.names()))
                 .forEach(entry -> add(2, entry));
+        if (found.isEmpty()) {
+            findPrograms(archive, given.handler()::equals);
+        }
+    }
+
+    /** Finds Linux executables, which run as {@code go1.x} unless they are named bootstrap. */
+    private void findPrograms(final Archive archive, final Predicate<String> isWanted)
+            throws IOException {
+        archive.read(
+                isWanted,
+                (name, content) -> {
+                    if (new String(content, StandardCharsets.ISO_8859_1).startsWith("\177ELF")) {
+                        add(name.equals("main") ? 0 : 1, new EntryPoint(FunctionRuntime.GO, name));
+                    }
+                });
     }
 
     private void look(final String name, final byte[] content) {
@@ -104,10 +132,13 @@ final class EntryPoints {
             classes.put(stem, ClassHead.of(content));
             return;
         }
+        final String source = new String(content, StandardCharsets.UTF_8).replace("\uFEFF", "");
+        if (name.endsWith(".rb")) {
+            lookAtRuby(stem, source);
+            return;
+        }
         final boolean isPython = name.endsWith(".py");
-        final Matcher match =
-                (isPython ? PYTHON : NODE)
-                        .matcher(new String(content, StandardCharsets.UTF_8).replace("\uFEFF", ""));
+        final Matcher match = (isPython ? PYTHON : NODE).matcher(source);
         while (match.find()) {
             final String function =
                     IntStream.rangeClosed(1, match.groupCount())
@@ -115,16 +146,40 @@ final class EntryPoints {
                             .filter(Objects::nonNull)
                             .findFirst()
                             .orElseThrow();
-            final int rank =
-                    (USUAL_NAME.matcher(function).matches() ? 0 : 4)
-                            + (stem.contains("/") ? 2 : 0)
-                            + (USUAL_FILE.matcher(stem).matches() ? 0 : 1);
             add(
-                    rank,
+                    rank(stem, function),
                     new EntryPoint(
                             isPython ? FunctionRuntime.PYTHON : FunctionRuntime.NODE,
                             stem + '.' + function));
         }
+    }
+
+    /** Tells the enclosing classes and modules of a method by their indentation. */
+    private void lookAtRuby(final String stem, final String source) {
+        final SortedMap<Integer, String> scopes = new TreeMap<>();
+        for (final String line : source.replace("\t", "  ").lines().toList()) {
+            final Matcher scope = RUBY_SCOPE.matcher(line);
+            final Matcher method = RUBY.matcher(line);
+            if (scope.find()) {
+                scopes.tailMap(scope.group(1).length()).clear();
+                scopes.put(scope.group(1).length(), scope.group(2));
+            } else if (method.find()) {
+                final String owner =
+                        String.join("::", scopes.headMap(method.group(1).length()).values());
+                if (owner.isEmpty() == (method.group(2) == null)) {
+                    final String prefix = stem + (owner.isEmpty() ? "" : "." + owner);
+                    add(
+                            rank(stem, method.group(3)),
+                            new EntryPoint(FunctionRuntime.RUBY, prefix + '.' + method.group(3)));
+                }
+            }
+        }
+    }
+
+    private static int rank(final String stem, final String function) {
+        return (USUAL_NAME.matcher(function).matches() ? 0 : 4)
+                + (stem.contains("/") ? 2 : 0)
+                + (USUAL_FILE.matcher(stem).matches() ? 0 : 1);
     }
 
     private void lookAtClass(final String name) {
@@ -154,9 +209,10 @@ final class EntryPoints {
     }
 
     private void add(final int rank, final EntryPoint entry) {
-        // Compare labels, because --runtime java also covers Berth's own Java handlers.
-        if (given.runtime() == null || given.runtime().label().equals(entry.runtime().label())) {
-            found.computeIfAbsent(rank, none -> new LinkedHashSet<>()).add(entry);
+        // Ruby ranks last, so that code which release 0.2 detected as another runtime stays so.
+        final int place = rank + (entry.runtime() == FunctionRuntime.RUBY ? RANKS : 0);
+        if (given.runtime() == null || given.runtime().isSameLanguage(entry.runtime())) {
+            found.computeIfAbsent(place, none -> new LinkedHashSet<>()).add(entry);
         }
     }
 

@@ -4,8 +4,10 @@ import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
 import io.berth.isolation.IsolationSettings;
 import io.berth.isolation.Launchers;
-import io.berth.worker.process.Interpreter;
 import io.berth.worker.process.ProcessSettings;
+import io.berth.worker.runtime.Interpreter;
+import io.berth.worker.runtime.Offer;
+import io.berth.worker.runtime.RuntimeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,11 +35,9 @@ public final class WorkerChecks {
 
     private static List<Finding> examine(final ProcessSettings settings, final Level worst) {
         final List<Finding> findings = new ArrayList<>(isolation(settings.isolation(), worst));
-        for (final FunctionRuntime runtime :
-                List.of(FunctionRuntime.PYTHON, FunctionRuntime.NODE, FunctionRuntime.JAVA)) {
+        for (final FunctionRuntime runtime : RuntimeSettings.INTERPRETED) {
             findings.add(
-                    runtime(runtime, settings.programs().get(runtime), worst)
-                            .of("runtime " + runtime.text()));
+                    runtime(runtime, settings.runtimes(), worst).of("runtime " + runtime.text()));
         }
         return findings;
     }
@@ -65,20 +65,45 @@ public final class WorkerChecks {
         }
     }
 
+    /** Runs each interpreter, whereas a starting worker only reads their versions from files. */
     private static Finding runtime(
-            final FunctionRuntime runtime, final List<Path> programs, final Level worst) {
-        if (programs == null) {
+            final FunctionRuntime runtime, final RuntimeSettings settings, final Level worst) {
+        final Offer offer = settings.offers().get(runtime);
+        if (offer == null) {
             return Finding.ok("not offered: such functions go to other workers");
         }
+        final Interpreter usual;
         try {
-            return Finding.ok(Interpreter.find(runtime, programs).program().toString());
+            usual = Interpreter.find(runtime, offer.defaults());
         } catch (final IOException broken) {
-            return new Finding(
-                    "",
-                    worst,
-                    broken.getMessage().replaceAll("\\s+", " "),
-                    "a program that works, or off",
-                    "berth.worker.runtime." + runtime.text());
+            return broken(runtime, broken, worst);
         }
+        final List<String> others = new ArrayList<>();
+        for (final Map.Entry<String, List<Path>> version : offer.versions().entrySet()) {
+            try {
+                if (!version.getKey().equals(usual.version())) {
+                    others.add(Interpreter.find(runtime, version.getValue()).version());
+                }
+            } catch (final IOException broken) {
+                return broken(runtime, broken, Level.WARNING);
+            }
+        }
+        return Finding.ok(
+                "%s (%s)".formatted(usual.program(), usual.version())
+                        + (others.isEmpty() ? "" : "; also " + String.join(", ", others))
+                        + settings.defaultLayers()
+                                .find(runtime, usual.version())
+                                .map(layer -> "; default layer " + layer)
+                                .orElse(""));
+    }
+
+    private static Finding broken(
+            final FunctionRuntime runtime, final IOException problem, final Level level) {
+        return new Finding(
+                "",
+                level,
+                problem.getMessage().replaceAll("\\s+", " "),
+                "a program that works, or off",
+                "berth.worker.runtime." + runtime.text());
     }
 }

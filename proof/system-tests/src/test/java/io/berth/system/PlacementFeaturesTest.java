@@ -321,7 +321,7 @@ class PlacementFeaturesTest {
             assertEquals("worker-0", operator.describeInvocation(call.invocationId()).worker());
         }
         end(calls);
-        assertEquals("gpu", worker("worker-0").labels().replaceAll(",runtime=\\w+", ""));
+        assertEquals("gpu", worker("worker-0").labels().replaceAll(",runtime[^,]+", ""));
         final InvocationResult none = callWithoutWaiting("labels/tpu");
         assertEquals(EndReason.NO_LABELLED_WORKER, none.reason(), none::toString);
     }

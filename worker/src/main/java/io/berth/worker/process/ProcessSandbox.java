@@ -8,6 +8,8 @@ import io.berth.isolation.GuestEnd;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
 import io.berth.worker.load.Metered;
+import io.berth.worker.runtime.Launch;
+import io.berth.worker.runtime.NoEntryPoint;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.Run;
@@ -24,13 +26,13 @@ import java.util.concurrent.CompletableFuture;
  * wait for code. After the launch, a {@link RuntimeSession} on the event loop takes over.
  */
 final class ProcessSandbox implements ActiveSandbox, Metered {
-    private final SandboxSpec spec;
     private final NoticeQueue notices;
     private final RunLog log;
     private final long begunNs = System.nanoTime();
     private EventLoop loop;
     private RuntimeSession session;
     private boolean isStopped;
+    private volatile SandboxSpec spec;
     private volatile Guest guest;
     private volatile boolean hasConnected;
 
@@ -50,8 +52,10 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
             code = host.code(spec);
             step = "preparing its runtime and isolation";
             final Launcher launcher = host.launcher();
-            final GuestSpec program =
-                    host.runtimes().guest(spec, code, launcher.codePath(code.directory()));
+            final Launch launch =
+                    host.runtimes().prepare(spec, code, launcher, line -> log.note(null, line));
+            final GuestSpec program = launch.guest();
+            spec = launch.spec();
             if (open(launcher.eventLoop(), code.manifest().runtime() == FunctionRuntime.HANDLER)) {
                 guest =
                         launcher.launch(
@@ -70,7 +74,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                                         host.freezer(),
                                         end -> hostFault(end, host.check())));
             }
-        } catch (final Runtimes.NoEntryPoint problem) {
+        } catch (final NoEntryPoint problem) {
             fail(StartProblem.of(spec, true, problem.getMessage()));
         } catch (final IOException | RuntimeException | Error problem) {
             final String ofDirectory = host.check().afterFailedStart(code != null);

@@ -6,6 +6,7 @@ import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherCpu;
 import io.berth.isolation.Launchers;
 import io.berth.worker.load.ProcessHost;
+import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;
@@ -74,14 +75,14 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         this.settings = settings;
         this.source = source;
         this.log = log;
-        runtimes = new Runtimes(settings);
+        runtimes = new Runtimes(settings.runtimes(), settings::makeDirectory);
         directory = new SandboxDirectory(settings);
         check =
                 new HostCheck(
                         directory, () -> cache().evictUnused(), () -> launcher().check(), log);
         Launchers.cleanUp(directory.guests());
         // An unusable directory is not a fault on a worker that has never needed it.
-        if (directory.wasUsed() && !settings.programs().isEmpty()) {
+        if (directory.wasUsed() && !settings.runtimes().offers().isEmpty()) {
             check.watch();
         }
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.wire.CallAttributes;
 import io.berth.wire.TraceHeader;
+import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.netty.handler.codec.http.HttpResponseStatus;

@@ -26,19 +26,26 @@ final class Registrar {
     private long nextSendNs;
     private long pauseNs;
     private boolean sent;
-    private boolean offersRuntimes;
+
+    /** How many lists of labels the cluster had no room for. */
+    private int refusedLists;
 
     Registrar(
             final Registration registration, final EventSender events, final LongSupplier random) {
         this.registration = registration;
         this.events = events;
         this.random = random;
-        offersRuntimes = !registration.settings.labelsWithRuntimes().isEmpty();
     }
 
-    /** Drops the automatic runtime labels if they are what keeps the worker from registering. */
+    /** Drops some automatic labels if they are what keeps the worker from registering. */
     void rejected(final RejectReason reason) {
-        offersRuntimes &= reason != RejectReason.TOO_MANY_LABELS;
+        if (reason == RejectReason.TOO_MANY_LABELS && hasListToTry()) {
+            refusedLists++;
+        }
+    }
+
+    private boolean hasListToTry() {
+        return refusedLists < registration.settings.labelsWithRuntimes().size();
     }
 
     void begin(final long notBeforeNs) {
@@ -111,7 +118,10 @@ final class Registrar {
                 .zone((short) settings.zone())
                 .name(settings.name())
                 .endpoint(settings.endpoint())
-                .labels(offersRuntimes ? settings.labelsWithRuntimes() : settings.labels());
+                .labels(
+                        hasListToTry()
+                                ? settings.labelsWithRuntimes().get(refusedLists)
+                                : settings.labels());
         return registration.send(hello.encodedLength());
     }
 }

@@ -2,6 +2,7 @@ package io.berth.worker.protocol;
 
 import io.berth.wire.Drafts;
 import io.berth.wire.PayloadLimits;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -25,8 +26,8 @@ import java.util.function.Consumer;
  * @param maxPayloadLength the size limit of a payload and of a result.
  * @param maxPendingEvents refusal events are dropped above this many unacknowledged events.
  * @param labels the worker's labels, separated by commas; may be empty.
- * @param labelsWithRuntimes the labels to use instead if the cluster has room for them; empty if
- *     they are the same.
+ * @param labelsWithRuntimes the lists of labels to try first, in order, while the cluster has no
+ *     room for them.
  */
 public record WorkerSettings(
         String name,
@@ -47,7 +48,7 @@ public record WorkerSettings(
         int maxPayloadLength,
         int maxPendingEvents,
         String labels,
-        String labelsWithRuntimes) {
+        List<String> labelsWithRuntimes) {
     private static final long MS = 1_000_000L;
 
     /** Returns settings with the default limits and timeouts. */
@@ -91,6 +92,6 @@ public record WorkerSettings(
         public int maxPayloadLength = PayloadLimits.WHOLE;
         public int maxPendingEvents = 65_536;
         public String labels = "";
-        public String labelsWithRuntimes = "";
+        public List<String> labelsWithRuntimes = List.of();
     }
 }

@@ -7,6 +7,8 @@ import io.berth.schemas.protocol.StartSandboxDecoder;
  *
  * @param name the function's name, or {@code NAME:N} for a published version.
  * @param slots the number of concurrent calls that the sandbox accepts.
+ * @param isProvisioned whether the sandbox counts towards provisioned concurrency.
+ * @param mismatch how its interpreter or processor differs from the function's, or empty.
  */
 public record SandboxSpec(
         long id,
@@ -16,7 +18,9 @@ public record SandboxSpec(
         int slots,
         long timeoutNs,
         String name,
-        String code) {
+        String code,
+        boolean isProvisioned,
+        String mismatch) {
     static SandboxSpec of(final StartSandboxDecoder command) {
         return new SandboxSpec(
                 command.sandboxId(),
@@ -26,7 +30,29 @@ public record SandboxSpec(
                 command.sandboxSlots(),
                 command.timeoutNs(),
                 command.name(),
-                command.code());
+                command.code(),
+                false,
+                "");
+    }
+
+    /** Returns a copy with this {@link #mismatch}. */
+    public SandboxSpec withMismatch(final String text) {
+        return new SandboxSpec(
+                id,
+                functionId,
+                functionVersion,
+                memoryMb,
+                slots,
+                timeoutNs,
+                name,
+                code,
+                isProvisioned,
+                text);
+    }
+
+    /** Returns the {@link #mismatch} as an ending for an error's message, or an empty text. */
+    public String remark() {
+        return mismatch.isEmpty() ? "" : " (" + mismatch + ")";
     }
 
     /** Returns the tenant of a process function, whose code string is {@code TENANT/DIGEST}. */

@@ -19,8 +19,12 @@ public record StartProblem(long functionId, int functionVersion, boolean isFinal
     /** Creates a problem from any text, which is reduced to one printable line. */
     public static StartProblem of(
             final SandboxSpec sandbox, final boolean isFinal, final String text) {
+        final String remark = sandbox.remark();
         return new StartProblem(
-                sandbox.functionId(), sandbox.functionVersion(), isFinal, line(text));
+                sandbox.functionId(),
+                sandbox.functionVersion(),
+                isFinal,
+                line(text, MAX_BYTES - remark.length()) + remark);
     }
 
     /**
@@ -42,7 +46,7 @@ public record StartProblem(long functionId, int functionVersion, boolean isFinal
         return of(sandbox, !isItsOwn, text);
     }
 
-    private static String line(final String text) {
+    private static String line(final String text, final int maxBytes) {
         final String line =
                 StartProblemText.printable(
                         text.lines()
@@ -50,6 +54,6 @@ public record StartProblem(long functionId, int functionVersion, boolean isFinal
                                 .filter(part -> !part.isEmpty())
                                 .collect(Collectors.joining(" | ")));
         final byte[] bytes = line.getBytes(UTF_8);
-        return bytes.length <= MAX_BYTES ? line : new String(bytes, 0, MAX_BYTES, UTF_8) + "…";
+        return bytes.length <= maxBytes ? line : new String(bytes, 0, maxBytes, UTF_8) + "…";
     }
 }

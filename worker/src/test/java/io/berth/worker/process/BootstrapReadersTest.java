@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.worker.runtime.HostPrograms;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -138,14 +139,14 @@ class BootstrapReadersTest {
     private Process start(final String program, final int slots, final int port)
             throws IOException {
         assumeTrue(
-                program.equals("java") || !ProcessSettings.onPath(program).isEmpty(),
+                program.equals("java") || !HostPrograms.onPath(program).isEmpty(),
                 program + " is not installed");
         for (final String file :
                 List.of(
                         "functions/probe.py",
                         "functions/probe.cjs",
                         "io/berth/worker/process/berth_bootstrap.py",
-                        "io/berth/worker/process/" + Bootstraps.NODE)) {
+                        "io/berth/worker/process/bootstrap.cjs")) {
             Files.write(
                     directory.resolve(Path.of(file).getFileName()), RealProcesses.resource(file));
         }
@@ -154,7 +155,7 @@ class BootstrapReadersTest {
                     case "python3" ->
                             new ProcessBuilder(
                                     program, "-c", "import berth_bootstrap as b; b.main()");
-                    case "node" -> new ProcessBuilder(program, Bootstraps.NODE);
+                    case "node" -> new ProcessBuilder(program, "bootstrap.cjs");
                     default -> RealProcesses.isolatedProbe();
                 };
         command.environment()

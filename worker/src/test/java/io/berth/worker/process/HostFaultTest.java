@@ -11,6 +11,7 @@ import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
 import io.berth.worker.process.HostDriver.Box;
+import io.berth.worker.runtime.HostPrograms;
 import io.berth.worker.sandbox.StartProblem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -206,6 +207,6 @@ class HostFaultTest extends RealProcesses {
     }
 
     private String shell(final String script) throws IOException {
-        return Interpreter.run("sh", "-c", script, sandboxes.toString());
+        return HostPrograms.run("sh", "-c", script, sandboxes.toString());
     }
 }

@@ -17,6 +17,9 @@ import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.process.HostDriver.Box;
+import io.berth.worker.runtime.HandlerBootstrap;
+import io.berth.worker.runtime.Interpreter;
+import io.berth.worker.runtime.Offer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +64,11 @@ abstract class RealProcesses implements CodeSource {
         settings =
                 ProcessSettings.read(
                         ProcessProperties.load(
-                                Files.createFile(directory.resolve("empty.properties"))),
+                                Files.writeString(
+                                        directory.resolve("worker.properties"),
+                                        "berth.worker.default.layers="
+                                                + Files.createDirectory(
+                                                        directory.resolve("default layers")))),
                         directory.resolve("sand boxes"));
         processes = new ProcessSandboxes(settings, () -> this, line -> {});
         logs = new FunctionLogs(directory);
@@ -168,8 +175,13 @@ abstract class RealProcesses implements CodeSource {
 
     private boolean works(final FunctionRuntime runtime) {
         try {
-            if (runtime == FunctionRuntime.PYTHON || runtime == FunctionRuntime.NODE) {
-                Interpreter.find(runtime, settings.programs().getOrDefault(runtime, List.of()));
+            if (runtime.hasInterpreter()) {
+                Interpreter.find(
+                        runtime,
+                        settings.runtimes()
+                                .offers()
+                                .getOrDefault(runtime.offeredAs(), new Offer(List.of(), Map.of()))
+                                .defaults());
             }
             return runtime != FunctionRuntime.JAVA || OS.LINUX.isCurrentOs();
         } catch (final IOException missingOrOld) {

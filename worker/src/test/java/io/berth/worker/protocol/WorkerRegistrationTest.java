@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.protocol.RejectReason;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Hello, terms, registrations, incarnations and the lease (rules 3 to 6, 10, 24, 25). */
@@ -194,22 +195,27 @@ class WorkerRegistrationTest {
                         .with(
                                 s -> {
                                     s.labels = "gpu";
-                                    s.labelsWithRuntimes = "gpu,runtime=java";
+                                    s.labelsWithRuntimes =
+                                            List.of(
+                                                    "gpu,runtime=java,runtime/java17",
+                                                    "gpu,runtime=java");
                                 });
         final WorkerFixture worker = new WorkerFixture(settings, 1);
         worker.protocol.onConnected(worker.nowNs);
         worker.poll();
-        final WorkerFixture.Hello hello = worker.lastHello();
-        assertEquals("gpu,runtime=java", hello.labels());
-        worker.peers.onHelloRejected(
-                worker.nowNs,
-                1,
-                1,
-                hello.nonceHigh(),
-                hello.nonceLow(),
-                MS,
-                RejectReason.TOO_MANY_LABELS);
-        worker.after(1);
+        for (final String labels : settings.labelsWithRuntimes()) {
+            final WorkerFixture.Hello hello = worker.lastHello();
+            assertEquals(labels, hello.labels());
+            worker.peers.onHelloRejected(
+                    worker.nowNs,
+                    1,
+                    1,
+                    hello.nonceHigh(),
+                    hello.nonceLow(),
+                    MS,
+                    RejectReason.TOO_MANY_LABELS);
+            worker.after(1);
+        }
         assertEquals("gpu", worker.lastHello().labels());
     }
 

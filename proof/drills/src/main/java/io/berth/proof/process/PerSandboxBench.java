@@ -13,7 +13,7 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.watch.ProcFiles;
-import io.berth.worker.process.ProcessSettings;
+import io.berth.worker.runtime.HostPrograms;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -116,7 +116,7 @@ public final class PerSandboxBench extends Harness {
             final FunctionRuntime runtime,
             final String file,
             final String source) {
-        if (!ProcessSettings.onPath(program).isEmpty()) {
+        if (!HostPrograms.onPath(program).isEmpty()) {
             add(
                     ProcessFunctions.script(cluster(), function(program), runtime, file, source),
                     SLOTS);

@@ -13,8 +13,8 @@ import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.latency.EmptyHandler;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.worker.process.Interpreter;
-import io.berth.worker.process.ProcessSettings;
+import io.berth.worker.runtime.HostPrograms;
+import io.berth.worker.runtime.Interpreter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +68,7 @@ public final class ProcessBench extends Harness {
                                 inPython,
                                 ProcessFunctions.isolated(
                                         cluster(), function("isolated"), EmptyHandler.class)));
-        if (!ProcessSettings.onPath("node").isEmpty()) {
+        if (!HostPrograms.onPath("node").isEmpty()) {
             functions.add(
                     ProcessFunctions.script(
                             cluster(),
@@ -86,7 +86,7 @@ public final class ProcessBench extends Harness {
 
     private static Path python() {
         try {
-            return Interpreter.find(FunctionRuntime.PYTHON, ProcessSettings.onPath("python3"))
+            return Interpreter.find(FunctionRuntime.PYTHON, HostPrograms.onPath("python3"))
                     .program();
         } catch (final IOException problem) {
             throw new UserError("python3 is needed: " + problem.getMessage());

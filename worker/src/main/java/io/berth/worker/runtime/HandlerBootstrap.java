@@ -1,4 +1,4 @@
-package io.berth.worker.process;
+package io.berth.worker.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.berth.worker.process;
+package io.berth.worker.runtime;
 
 import io.berth.code.FileTrees;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.berth.worker.process;
+package io.berth.worker.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.berth.worker.process;
+package io.berth.worker.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -15,6 +15,6 @@ class HeapOptionsTest {
         "-XX:MaxHeapSize=64m, ''"
     })
     void shouldBoundTheHeapUnlessTheFunctionDoes(final String given, final String added) {
-        assertEquals(added, String.join(" ", Runtimes.heapOptions(given, 400)));
+        assertEquals(added, String.join(" ", JavaRuntime.heapOptions(given, 400)));
     }
 }

@@ -1,0 +1,35 @@
+package io.berth.worker.runtime;
+
+import io.berth.code.RuntimeChoice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The program that {@code AWS_LAMBDA_EXEC_WRAPPER} names. Its arguments are the usual command. */
+final class ExecWrapper {
+    private ExecWrapper() {}
+
+    /** Returns the wrapper as the start of a command, or an empty list to run without one. */
+    static List<String> of(final Site site) throws IOException, NoEntryPoint {
+        final String named = site.given(RuntimeChoice.WRAPPER).strip();
+        if (named.isEmpty()) {
+            return List.of();
+        }
+        final Path file = site.locate(named);
+        final String fault =
+                file == null || !Files.isRegularFile(file)
+                        ? "does not exist: add it to the code or a layer, or unset the variable"
+                        : Executables.faultOf(file);
+        if (fault == null) {
+            return List.of(site.seen(file));
+        }
+        final String text = RuntimeChoice.WRAPPER + " names " + named + ", which " + fault;
+        if (!site.isLegacy()) {
+            throw new NoEntryPoint(text);
+        }
+        site.notes.accept(
+                "warning: " + text + ". The function runs without it until new code is deployed");
+        return List.of();
+    }
+}

@@ -1,0 +1,151 @@
+package io.berth.worker.runtime;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.code.FileTrees;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds and runs programs on the worker's host. */
+public final class HostPrograms {
+    private static final int LIMIT_S = 30;
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+    /** Orders texts by the numbers in them, so that 3.9 comes before 3.10. */
+    static final Comparator<String> BY_VERSION =
+            Comparator.comparing(
+                    text ->
+                            NUMBER.matcher(text)
+                                    .replaceAll(
+                                            number ->
+                                                    "0".repeat(9 - number.group().length())
+                                                            + number.group()));
+
+    private HostPrograms() {}
+
+    /** Returns all executables with this name on PATH. */
+    public static List<Path> onPath(final String name) {
+        return searchPath().stream()
+                .map(directory -> directory.resolve(name))
+                .filter(HostPrograms::isProgram)
+                .toList();
+    }
+
+    /**
+     * Returns the executables on PATH whose names match. Shims are skipped, because a version
+     * manager has one for each version, but only the selected one works.
+     */
+    static List<Path> matchingOnPath(final String regex) {
+        final Pattern name = Pattern.compile(regex);
+        final List<Path> found = new ArrayList<>();
+        for (final Path directory : searchPath()) {
+            final String[] names = directory.endsWith("shims") ? null : directory.toFile().list();
+            Stream.of(names == null ? new String[0] : names)
+                    .filter(name.asMatchPredicate())
+                    .map(directory::resolve)
+                    .filter(HostPrograms::isProgram)
+                    .forEach(found::add);
+        }
+        return found;
+    }
+
+    private static List<Path> searchPath() {
+        return Stream.of(System.getenv().getOrDefault("PATH", "/usr/bin").split(File.pathSeparator))
+                .flatMap(HostPrograms::absolute)
+                .toList();
+    }
+
+    /** Skips a path that is relative, or that the current locale cannot encode. */
+    private static Stream<Path> absolute(final String path) {
+        try {
+            return Stream.of(Path.of(path)).filter(Path::isAbsolute);
+        } catch (final InvalidPathException ignored) {
+            return Stream.empty();
+        }
+    }
+
+    /**
+     * Returns a directory under the path in an environment variable, or else in the user's home.
+     */
+    static String under(final String variable, final String inHome, final String directory) {
+        final String home = System.getProperty("user.home");
+        return System.getenv().getOrDefault(variable, home + "/" + inHome) + "/" + directory;
+    }
+
+    /** Returns {@code bin/NAME} of each installation in these directories, the newest first. */
+    static List<Path> installedIn(final String name, final String... directories) {
+        return Stream.of(directories)
+                .flatMap(HostPrograms::absolute)
+                .flatMap(directory -> list(directory).stream())
+                .sorted(
+                        Comparator.comparing(
+                                home -> home.getFileName().toString(), BY_VERSION.reversed()))
+                .map(home -> home.resolve("bin").resolve(name))
+                .filter(HostPrograms::isProgram)
+                .toList();
+    }
+
+    /** Returns the entries of a directory, or none if it cannot be read. */
+    static List<Path> list(final Path directory) {
+        try {
+            return FileTrees.list(directory);
+        } catch (final IOException unreadable) {
+            return List.of();
+        }
+    }
+
+    static boolean isProgram(final Path file) {
+        return Files.isExecutable(file) && !Files.isDirectory(file);
+    }
+
+    /** Returns the start of a file, with one character for each byte. */
+    static String head(final Path file, final int bytes) throws IOException {
+        try (InputStream content = Files.newInputStream(file)) {
+            return new String(content.readNBytes(bytes), ISO_8859_1);
+        }
+    }
+
+    /** Runs a command and returns its output, which must fit into the pipe's buffer. */
+    public static String run(final String... command) throws IOException {
+        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (InputStream output = process.getInputStream()) {
+            process.getOutputStream().close();
+            if (!process.waitFor(LIMIT_S, TimeUnit.SECONDS)) {
+                throw new IOException(command[0] + " did not answer within " + LIMIT_S + " s");
+            }
+            return new String(output.readNBytes(output.available()), UTF_8);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** Runs a command and returns the rest of each line that has the prefix; fails if none has. */
+    static List<String> ask(final String prefix, final String... command) throws IOException {
+        final String output = run(command);
+        final List<String> answers =
+                output.lines()
+                        .map(String::strip)
+                        .filter(line -> line.startsWith(prefix))
+                        .map(line -> line.substring(prefix.length()))
+                        .toList();
+        if (answers.isEmpty()) {
+            throw new IOException(command[0] + " does not work: " + output.strip());
+        }
+        return answers;
+    }
+}

@@ -1,0 +1,227 @@
+package io.berth.worker.runtime;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.berth.code.FunctionRuntime;
+import io.berth.code.RuntimeChoice;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Java, with Lambda's runtime client. */
+class JavaRuntime implements ManagedRuntime {
+    private static final String LIBRARY = "libaws-lambda-jni.so";
+
+    /** The first version that can load Berth's own classes. */
+    private static final int OWN_RELEASE = 17;
+
+    /** One class from each jar of AWS's runtime client, used to locate the jars. */
+    private static final List<String> CLIENT =
+            List.of(
+                    WrappedMain.CLIENT,
+                    "com.amazonaws.services.lambda.runtime.Context",
+                    "com.amazonaws.services.lambda.runtime.serialization.PojoSerializer",
+                    "software.amazon.awssdk.utilslite.SdkInternalThreadLocal");
+
+    @Override
+    public List<String> names() {
+        return List.of("java");
+    }
+
+    @Override
+    public List<Path> defaults() {
+        return List.of(Interpreter.OWN_JAVA);
+    }
+
+    @Override
+    public List<Path> discover() {
+        final List<Path> found = new ArrayList<>(HostPrograms.matchingOnPath("java"));
+        found.addAll(
+                HostPrograms.installedIn(
+                        "java",
+                        "/usr/lib/jvm",
+                        HostPrograms.under("SDKMAN_DIR", ".sdkman", "candidates/java"),
+                        HostPrograms.under("ASDF_DATA_DIR", ".asdf", "installs/java")));
+        return found;
+    }
+
+    @Override
+    public String readVersion(final Path realProgram) throws IOException {
+        final Path home = realProgram.getParent().getParent();
+        if (home == null) {
+            return "";
+        }
+        final Path release = (home.endsWith("jre") ? home.getParent() : home).resolve("release");
+        if (!Files.exists(release)) {
+            return home.toString().matches(".*/java-(8|1\\.8)\\b.*") ? "8" : "";
+        }
+        return Files.readAllLines(release, ISO_8859_1).stream()
+                .filter(line -> line.startsWith("JAVA_VERSION="))
+                .findFirst()
+                .orElse("");
+    }
+
+    @Override
+    public String oldestVersion() {
+        return "8";
+    }
+
+    @Override
+    public Interpreter probe(final Path program) throws IOException {
+        if (program.equals(Interpreter.OWN_JAVA)) {
+            return of(program.getParent().getParent(), Runtime.version().toString());
+        }
+        final List<String> properties =
+                HostPrograms.ask(
+                        "java.", program.toString(), "-XshowSettings:properties", "-version");
+        final String home = value(properties, "home = ");
+        if (home.isEmpty()) {
+            throw new IOException(program + " does not work: " + properties.get(0));
+        }
+        return of(Path.of(home), value(properties, "specification.version = "));
+    }
+
+    private static String value(final List<String> properties, final String prefix) {
+        return properties.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Interpreter of(final Path home, final String version) {
+        return new Interpreter(
+                home.resolve("bin/java"), FunctionRuntime.JAVA.versionIn(version), List.of(home));
+    }
+
+    /** Also extracts the native library, which the client would unpack to /tmp on every start. */
+    @Override
+    public void writeBootstrap(final Interpreter interpreter, final Path directory)
+            throws IOException {
+        final Path maps = Path.of("/proc/self/maps");
+        if (!Files.exists(maps)) {
+            throw new IOException("Lambda's client for Java runs on Linux only");
+        }
+        final String system =
+                Files.readString(maps, ISO_8859_1).contains("/ld-musl") ? "linux_musl" : "linux";
+        final String processor = RuntimeSettings.ARCHITECTURE.replace("arm64", "aarch_64");
+        Bootstraps.copy(
+                "/jni/libaws-lambda-jni." + system + "-" + processor + ".so",
+                directory.resolve(LIBRARY));
+        for (final String name : CLIENT) {
+            try {
+                final Class<?> member = Class.forName(name, false, getClass().getClassLoader());
+                final Path jar =
+                        Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());
+                Files.copy(
+                        jar,
+                        directory.resolve(jar.getFileName()),
+                        StandardCopyOption.REPLACE_EXISTING);
+            } catch (final ClassNotFoundException | URISyntaxException problem) {
+                throw new IOException("the worker's class path lacks " + name, problem);
+            }
+        }
+        Bootstraps.copyClasses(directory, WrappedMain.class);
+    }
+
+    @Override
+    public List<String> command(final Site site, final Interpreter interpreter)
+            throws NoEntryPoint {
+        final String className = site.manifest.handler().split("::", 2)[0];
+        final boolean isWrapped = !site.given(RuntimeChoice.WRAPPER).isBlank();
+        final boolean hasOnlyCode = site.layers == null && site.defaultLayer == null;
+        if (!isWrapped && hasOnlyCode && HandlerClass.isMissing(site.code, className)) {
+            throw new NoEntryPoint(
+                    "the code has no class " + className + " in its root, *.jar or lib/*.jar");
+        }
+        final int version = Integer.parseInt("0" + interpreter.version());
+        final List<String> command = jvm(site, interpreter);
+        if (version > 8) {
+            command.add("--add-opens=java.base/java.util=ALL-UNNAMED");
+        }
+        if (version >= OWN_RELEASE) {
+            command.add("--enable-native-access=ALL-UNNAMED");
+        }
+        command.add(
+                "-Dcom.amazonaws.services.lambda.runtime.api.client.runtimeapi.NativeClient.JNI="
+                        + site.runtimeRoot
+                        + "/"
+                        + LIBRARY);
+        final String classPath =
+                site.runtimeRoot + "/*" + (needsClassPath(site) ? ":*:" + libraries(site) : "");
+        command.add("-cp");
+        command.addAll(
+                isWrapped && version >= OWN_RELEASE
+                        ? List.of(site.runtimeRoot + ":" + classPath, WrappedMain.class.getName())
+                        : List.of(classPath, WrappedMain.CLIENT, site.manifest.handler()));
+        return command;
+    }
+
+    /**
+     * The client loads the code, its {@code lib} and {@code /opt/java/lib} in a child class loader.
+     * If there are other jars, everything goes on the class path, so that all classes see each
+     * other and the function's come first.
+     */
+    private static boolean needsClassPath(final Site site) {
+        return !site.inDefaultLayer(List.of("java/lib")).isEmpty()
+                || site.layers != null && !site.isIsolated()
+                || HostPrograms.list(site.code).stream()
+                        .anyMatch(
+                                file -> file.toString().toLowerCase(Locale.ROOT).endsWith(".jar"));
+    }
+
+    /** Returns the class path of the code's classes and {@code lib}, and of the layers. */
+    static String libraries(final Site site) {
+        final StringBuilder path = new StringBuilder(".:lib/*");
+        site.inLayers(List.of("java/lib"))
+                .forEach(jars -> path.append(':').append(jars).append("/*"));
+        site.inDefaultLayer(List.of("java/lib"))
+                .forEach(jars -> path.append(':').append(jars).append("/*"));
+        return path.toString();
+    }
+
+    /** Returns the start of the command, without options that the function sets itself. */
+    static List<String> jvm(final Site site, final Interpreter interpreter) {
+        final String java = interpreter.program().toString();
+        // The JVM ignores TMPDIR. Without namespaces only the launcher knows it, so a shell reads
+        // it.
+        final List<String> command =
+                new ArrayList<>(
+                        site.isIsolated()
+                                ? List.of(
+                                        java,
+                                        "-Djava.io.tmpdir="
+                                                + site.environment.getOrDefault("TMPDIR", "/tmp"))
+                                : List.of(
+                                        "/bin/sh",
+                                        "-c",
+                                        "exec \"$0\" -Djava.io.tmpdir=\"$TMPDIR\" \"$@\"",
+                                        java));
+        command.add("-XX:-UsePerfData");
+        final String given = site.given("JAVA_TOOL_OPTIONS");
+        command.addAll(heapOptions(given, site.heapMb()));
+        if (!given.matches("(?s).*\\+Use\\w+GC\\b.*")) {
+            command.add("-XX:+UseSerialGC");
+        }
+        if (!given.contains("Tiered")) {
+            command.add("-XX:TieredStopAtLevel=1");
+        }
+        return command;
+    }
+
+    /** Returns only the heap options that the function does not set, so as not to override it. */
+    static List<String> heapOptions(final String given, final int heapMb) {
+        if (given.matches("(?s).*-(Xmx|XX:MaxHeapSize=).*")) {
+            return List.of();
+        }
+        final String most = "-Xmx" + heapMb + "m";
+        return given.matches("(?s).*-(Xms|XX:InitialHeapSize=).*")
+                ? List.of(most)
+                : List.of("-Xms" + heapMb / 4 + "m", most);
+    }
+}

@@ -1,0 +1,93 @@
+package io.berth.worker.runtime;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Node.js, with Berth's bootstrap. */
+final class NodeRuntime implements ManagedRuntime {
+    private static final String PROBE =
+            """
+            const major = parseInt(process.versions.node);
+            if (major < 18) console.log("Node 18 or newer is needed");
+            else console.log("berth: " + major + "\\nberth: " + process.execPath);
+            """;
+
+    @Override
+    public List<String> names() {
+        return List.of("node");
+    }
+
+    @Override
+    public List<Path> discover() {
+        final List<Path> found = new ArrayList<>(HostPrograms.matchingOnPath("node-?\\d+"));
+        found.addAll(
+                HostPrograms.installedIn(
+                        "node",
+                        HostPrograms.under("NVM_DIR", ".nvm", "versions/node"),
+                        HostPrograms.under("ASDF_DATA_DIR", ".asdf", "installs/nodejs")));
+        return found;
+    }
+
+    @Override
+    public String readVersion(final Path realProgram) {
+        final String home = realProgram.getParent().toString();
+        final String versioned = ".*/v?(\\d+)\\.\\d+\\.\\d+/bin";
+        return home.matches(versioned) ? home.replaceFirst(versioned, "$1") : "";
+    }
+
+    @Override
+    public String oldestVersion() {
+        return "18";
+    }
+
+    @Override
+    public Interpreter probe(final Path program) throws IOException {
+        final List<String> said =
+                HostPrograms.ask(Interpreter.MARK, program.toString(), "-e", PROBE);
+        final Path real = Path.of(said.get(1));
+        return new Interpreter(
+                real, said.get(0), List.of(real, real.getParent().resolveSibling("lib")));
+    }
+
+    @Override
+    public void writeBootstrap(final Interpreter interpreter, final Path directory)
+            throws IOException {
+        Bootstraps.copyListed("node", directory);
+    }
+
+    @Override
+    public List<String> command(final Site site, final Interpreter interpreter) {
+        final List<String> ofLayer =
+                Stream.concat(
+                                site.versions(interpreter).stream()
+                                        .map(one -> "nodejs/node" + one + "/node_modules"),
+                                Stream.of("nodejs/node_modules"))
+                        .toList();
+        site.searchPath(
+                "NODE_PATH",
+                List.of(
+                        site.inLayers(ofLayer),
+                        site.isLegacy()
+                                ? List.of()
+                                : List.of(site.runtimeRoot + "/node_modules", site.runtimeRoot),
+                        List.of(site.taskRoot),
+                        site.inDefaultLayer(ofLayer)));
+        Bootstraps.describeFunction(site);
+        final List<String> command = new ArrayList<>(List.of(interpreter.program().toString()));
+        final String heap = "--max-old-space-size=" + site.heapMb();
+        if (site.isLegacy()) {
+            site.environment.merge("NODE_OPTIONS", heap, (given, ours) -> ours + " " + given);
+        } else {
+            // An argument would override the function's NODE_OPTIONS.
+            final String given = site.given("NODE_OPTIONS").replace('_', '-');
+            Stream.of("--expose-gc", "--max-http-header-size=81920", heap)
+                    .filter(option -> !given.contains(option.split("=")[0]))
+                    .forEach(command::add);
+        }
+        command.add(site.runtimeRoot + "/bootstrap.cjs");
+        return command;
+    }
+}

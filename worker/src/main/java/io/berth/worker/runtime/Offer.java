@@ -1,0 +1,141 @@
+package io.berth.worker.runtime;
+
+import io.berth.code.FunctionRuntime;
+import io.berth.config.ProcessProperties;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The programs that a worker offers for one runtime.
+ *
+ * @param defaults the candidates, in order, for a function whose version is not among the others.
+ * @param versions the candidates for each version: the default's version, then the newest first.
+ */
+public record Offer(List<Path> defaults, Map<String, List<Path>> versions) {
+    static final String AUTO = "auto";
+    static final String OFF = "off";
+
+    /** Reads a key that is {@code off}, or a list of programs and {@code auto}. Null means none. */
+    static Offer read(
+            final FunctionRuntime runtime, final ProcessProperties properties, final String key) {
+        final String given = properties.text(key, AUTO);
+        if (given.equalsIgnoreCase(OFF)) {
+            return null;
+        }
+        // The whole value comes first, because a path may contain a comma.
+        if (given.contains("/") && HostPrograms.isProgram(properties.path(key))) {
+            final List<Path> only = List.of(properties.path(key).toAbsolutePath());
+            return of(runtime, only, only);
+        }
+        final ManagedRuntime managed = ManagedRuntime.of(runtime);
+        List<Path> defaults = List.of();
+        final List<Path> all = new ArrayList<>();
+        for (final String entry : given.split("\\s*,\\s*")) {
+            final boolean isAuto = entry.equalsIgnoreCase(AUTO);
+            final List<Path> named = isAuto ? managed.defaults() : named(entry);
+            if (!isAuto && named.isEmpty()) {
+                throw ProcessProperties.bad(
+                        key,
+                        given,
+                        "auto, off, or a program of this host; several are separated by commas"
+                                + (entry.equals(given) ? "" : ", and '" + entry + "' is none"));
+            }
+            defaults = defaults.isEmpty() ? named : defaults;
+            all.addAll(isAuto ? named : named.subList(0, 1));
+            all.addAll(isAuto ? managed.discover() : List.of());
+        }
+        return of(runtime, defaults, all);
+    }
+
+    private static List<Path> named(final String entry) {
+        try {
+            if (!entry.contains("/")) {
+                return HostPrograms.onPath(entry);
+            }
+            final Path path =
+                    entry.startsWith("~/")
+                            ? Path.of(System.getProperty("user.home"), entry.substring(2))
+                            : Path.of(entry).toAbsolutePath();
+            return HostPrograms.isProgram(path) ? List.of(path) : List.of();
+        } catch (final InvalidPathException invalid) {
+            return List.of();
+        }
+    }
+
+    private static Offer of(
+            final FunctionRuntime runtime, final List<Path> defaults, final List<Path> all) {
+        final Map<String, List<Path>> newestFirst =
+                new TreeMap<>(HostPrograms.BY_VERSION.reversed());
+        final Map<String, List<Path>> versions = new LinkedHashMap<>();
+        final String oldest = ManagedRuntime.of(runtime).oldestVersion();
+        for (final Path program : all.stream().distinct().toList()) {
+            final String version = versionOf(runtime, program);
+            if (!version.isEmpty() && HostPrograms.BY_VERSION.compare(version, oldest) >= 0) {
+                newestFirst.computeIfAbsent(version, none -> new ArrayList<>()).add(program);
+                if (versions.isEmpty() && defaults.contains(program)) {
+                    versions.put(version, newestFirst.get(version));
+                }
+            }
+        }
+        versions.putAll(newestFirst);
+        if (!defaults.isEmpty()) {
+            return new Offer(defaults, versions);
+        }
+        // A service's PATH often lacks a version manager's directories.
+        return versions.isEmpty() ? null : new Offer(versions.values().iterator().next(), versions);
+    }
+
+    /** Returns an empty text for a shim of an unknown version, which is too slow to ask. */
+    private static String versionOf(final FunctionRuntime runtime, final Path program) {
+        try {
+            final Path real = program.toRealPath();
+            if (HostPrograms.head(real, 2).equals("#!")) {
+                return runtime.versionIn(real.getFileName().toString());
+            }
+            final String version = runtime.versionIn(ManagedRuntime.of(runtime).readVersion(real));
+            return version.isEmpty()
+                    ? runtime.versionIn(HostPrograms.run(real.toString(), "--version"))
+                    : version;
+        } catch (final IOException unreadable) {
+            return "";
+        }
+    }
+
+    /**
+     * Returns an interpreter of this version if one works, and otherwise the default. The default
+     * is also preferred within its version, as it may have packages that the others lack.
+     */
+    public Interpreter find(final FunctionRuntime runtime, final String version)
+            throws IOException {
+        Interpreter usual = null;
+        IOException problem = null;
+        try {
+            usual = Interpreter.find(runtime, defaults);
+            if (usual.version().equals(version)) {
+                return usual;
+            }
+        } catch (final IOException broken) {
+            problem = broken;
+        }
+        for (final Path program : versions.getOrDefault(version, List.of())) {
+            try {
+                final Interpreter other = Interpreter.find(runtime, List.of(program));
+                if (other.version().equals(version)) {
+                    return other;
+                }
+            } catch (final IOException ignored) {
+                // The function's log names the version that runs, and 'berth doctor' the cause.
+            }
+        }
+        if (usual == null) {
+            throw problem;
+        }
+        return usual;
+    }
+}

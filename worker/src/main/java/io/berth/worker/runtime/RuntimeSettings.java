@@ -1,0 +1,123 @@
+package io.berth.worker.runtime;
+
+import io.berth.code.FunctionRuntime;
+import io.berth.code.RuntimeLabels;
+import io.berth.config.ProcessProperties;
+import io.berth.wire.LabelText;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * What a worker offers to functions in processes.
+ *
+ * @param offers the runtimes that it runs. {@code PROVIDED} has no programs.
+ */
+public record RuntimeSettings(Map<FunctionRuntime, Offer> offers, DefaultLayers defaultLayers) {
+    /** The runtimes for which a worker looks for interpreters. */
+    public static final List<FunctionRuntime> INTERPRETED =
+            List.of(
+                    FunctionRuntime.PYTHON,
+                    FunctionRuntime.NODE,
+                    FunctionRuntime.JAVA,
+                    FunctionRuntime.RUBY);
+
+    /** This host's architecture, by Lambda's name if it has one. */
+    public static final String ARCHITECTURE =
+            System.getProperty("os.arch")
+                    .replace("amd64", RuntimeLabels.X86)
+                    .replace("aarch64", RuntimeLabels.ARM);
+
+    /** Reads the settings, and looks for interpreters. */
+    public static RuntimeSettings read(final ProcessProperties properties) {
+        final Map<FunctionRuntime, Offer> offers = new EnumMap<>(FunctionRuntime.class);
+        for (final Map.Entry<FunctionRuntime, String> key :
+                List.of(
+                        Map.entry(FunctionRuntime.PYTHON, "berth.worker.runtime.python"),
+                        Map.entry(FunctionRuntime.NODE, "berth.worker.runtime.node"),
+                        Map.entry(FunctionRuntime.JAVA, "berth.worker.runtime.java"),
+                        Map.entry(FunctionRuntime.RUBY, "berth.worker.runtime.ruby"))) {
+            offers.computeIfAbsent(
+                    key.getKey(), runtime -> Offer.read(runtime, properties, key.getValue()));
+        }
+        final String key = "berth.worker.runtime.provided";
+        final String provided = properties.text(key, Offer.AUTO);
+        if (provided.equalsIgnoreCase(Offer.AUTO)) {
+            offers.put(FunctionRuntime.PROVIDED, new Offer(List.of(), Map.of()));
+        } else if (!provided.equalsIgnoreCase(Offer.OFF)) {
+            throw ProcessProperties.bad(key, provided, "auto or off");
+        }
+        return new RuntimeSettings(offers, DefaultLayers.read(properties));
+    }
+
+    /**
+     * Adds the automatic labels to the operator's, as far as a worker's limit allows.
+     *
+     * @param warnings receives a warning for each label whose absence keeps functions away.
+     * @return the lists to register with, each shorter than the one before, for a cluster that has
+     *     no room for all labels. The operator's labels alone are not among them.
+     */
+    public List<String> labelsToTry(final String own, final Consumer<String> warnings) {
+        // The labels of release 0.2 come first, so that they fit wherever they did then.
+        final List<String> older = new ArrayList<>();
+        final List<String> newer = new ArrayList<>();
+        if (!offers.isEmpty()) {
+            newer.add(RuntimeLabels.LEVEL);
+        }
+        offers.keySet()
+                .forEach(one -> (one == FunctionRuntime.RUBY ? newer : older).add(one.label()));
+        final Consumer<String> warn =
+                label ->
+                        warnings.accept(
+                                "berth.worker.labels has reached the limit: cannot add %s, so functions %s do not run here"
+                                        .formatted(
+                                                label,
+                                                label.equals(RuntimeLabels.LEVEL)
+                                                        ? "with layers"
+                                                        : "of that runtime"));
+        final String few = add(own, older, warn);
+        final String more = add(few, newer, warn);
+        return Stream.of(add(more, preferredLabels(), label -> {}), more, few)
+                .distinct()
+                .filter(labels -> !labels.equals(own))
+                .toList();
+    }
+
+    /** Returns the architecture, then a version of each runtime in turn. */
+    private List<String> preferredLabels() {
+        final List<String> labels = new ArrayList<>();
+        if (!offers.isEmpty()) {
+            labels.add(RuntimeLabels.ofArchitecture(ARCHITECTURE));
+        }
+        for (int rank = 0; rank < LabelText.MAX_LABELS; rank++) {
+            for (final Map.Entry<FunctionRuntime, Offer> offer : offers.entrySet()) {
+                offer.getValue().versions().keySet().stream()
+                        .skip(rank)
+                        .findFirst()
+                        .map(version -> RuntimeLabels.ofVersion(offer.getKey(), version))
+                        .ifPresent(labels::add);
+            }
+        }
+        return labels;
+    }
+
+    private static String add(
+            final String labels, final List<String> wanted, final Consumer<String> leftOut) {
+        String all = labels;
+        for (final String label : wanted) {
+            if (List.of(all.split(",")).contains(label)) {
+                continue;
+            }
+            final String more = all.isEmpty() ? label : all + "," + label;
+            if (LabelText.isValid(more)) {
+                all = more;
+            } else {
+                leftOut.accept(label);
+            }
+        }
+        return all;
+    }
+}

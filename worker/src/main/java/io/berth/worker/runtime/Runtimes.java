@@ -1,0 +1,180 @@
+package io.berth.worker.runtime;
+
+import io.berth.code.CodeCache;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.Manifest;
+import io.berth.code.SandboxOptions;
+import io.berth.isolation.GuestSpec;
+import io.berth.isolation.Launcher;
+import io.berth.worker.sandbox.SandboxSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Chooses a function's interpreter, and builds its command and environment. Thread safe; may block.
+ */
+public final class Runtimes {
+    /** The region that functions see. */
+    public static final String REGION = "us-east-1";
+
+    /** Creates and returns the worker's private directory. */
+    public interface Home {
+        Path make() throws IOException;
+    }
+
+    /** One interpreter, which is found and given its bootstrap when a function first needs it. */
+    private record Installed(Interpreter interpreter, Path bootstrap) {}
+
+    private final RuntimeSettings settings;
+    private final Home home;
+    private final GoRuntime go = new GoRuntime();
+
+    /** By the name of the bootstrap's directory. Only offered versions have a name of their own. */
+    private final Map<String, Installed> installed = new ConcurrentHashMap<>();
+
+    public Runtimes(final RuntimeSettings settings, final Home home) {
+        this.settings = settings;
+        this.home = home;
+    }
+
+    /**
+     * @param notes receives warnings for the function's log.
+     */
+    public Launch prepare(
+            final SandboxSpec spec,
+            final CodeCache.Code code,
+            final Launcher launcher,
+            final Consumer<String> notes)
+            throws IOException, NoEntryPoint {
+        final FunctionRuntime runtime = code.manifest().runtime();
+        final Offer offer = settings.offers().get(runtime.offeredAs());
+        if (offer == null) {
+            throw new IOException("this worker does not offer " + runtime.label());
+        }
+        final Installed own =
+                runtime.hasInterpreter() ? installedFor(code.manifest(), offer) : null;
+        final Interpreter interpreter = own == null ? null : own.interpreter;
+        final Path bootstrap = own == null ? null : own.bootstrap;
+        final String version = own == null ? "" : interpreter.version();
+        final Path defaultLayer = settings.defaultLayers().find(runtime, version).orElse(null);
+        final Site site = new Site(spec, code, launcher, bootstrap, defaultLayer, notes);
+        final String mismatch = mismatch(code.manifest(), version);
+        if (!mismatch.isEmpty() && !site.isLegacy()) {
+            notes.accept("warning: " + mismatch);
+        }
+        final List<String> command = own == null ? ofProgram(site) : ofInterpreter(site, own);
+        final List<Path> readOnly = new ArrayList<>(own == null ? List.of() : interpreter.needs());
+        if (defaultLayer != null) {
+            readOnly.add(defaultLayer);
+        }
+        final GuestSpec guest =
+                new GuestSpec(
+                        command,
+                        site.environment,
+                        site.code,
+                        readOnly,
+                        spec.memoryMb(),
+                        spec.tenant(),
+                        spec.bareName(),
+                        site.layers,
+                        site.manifest.options().tmpMb(),
+                        site.extensions(),
+                        bootstrap,
+                        site.isLegacy());
+        return new Launch(guest, spec.withMismatch(mismatch), interpreter);
+    }
+
+    private List<String> ofProgram(final Site site) throws IOException, NoEntryPoint {
+        LambdaEnvironment.fill(site, List.of(), List.of());
+        return site.manifest.runtime() == FunctionRuntime.GO
+                ? go.command(site)
+                : ProvidedRuntime.command(site);
+    }
+
+    private static List<String> ofInterpreter(final Site site, final Installed own)
+            throws IOException, NoEntryPoint {
+        final FunctionRuntime runtime = site.manifest.runtime();
+        final Interpreter interpreter = own.interpreter;
+        final List<String> programs = new ArrayList<>();
+        if (Files.isDirectory(own.bootstrap.resolve(Bootstraps.LINKS))) {
+            programs.add(site.runtimeRoot + "/" + Bootstraps.LINKS);
+        }
+        if (!Bootstraps.isOfSystem(interpreter.program())) {
+            programs.add(interpreter.program().getParent().toString());
+        }
+        LambdaEnvironment.fill(site, programs, interpreter.libraries());
+        final String asked = site.manifest.options().runtimeName();
+        site.environment.putIfAbsent(
+                "AWS_EXECUTION_ENV",
+                "AWS_Lambda_"
+                        + (runtime.versionIn(asked).equals(interpreter.version())
+                                ? asked
+                                : runtime.nameOf(interpreter.version())));
+        final List<String> command = new ArrayList<>(ExecWrapper.of(site));
+        command.addAll(ManagedRuntime.of(runtime).command(site, interpreter));
+        return command;
+    }
+
+    /** Describes how this worker differs from what the function asks for, or returns "". */
+    private static String mismatch(final Manifest manifest, final String version) {
+        final SandboxOptions options = manifest.options();
+        final FunctionRuntime runtime = manifest.runtime();
+        final List<String> asked = new ArrayList<>();
+        final List<String> given = new ArrayList<>();
+        final String wanted = runtime.versionIn(options.runtimeName());
+        if (!wanted.isEmpty() && !wanted.equals(version)) {
+            asked.add(options.runtimeName());
+            given.add(runtime.nameOf(version));
+        }
+        if (!options.architecture().isEmpty()
+                && !options.architecture().equals(RuntimeSettings.ARCHITECTURE)) {
+            asked.add(options.architecture());
+            given.add(RuntimeSettings.ARCHITECTURE);
+        }
+        return asked.isEmpty()
+                ? ""
+                : "the function asks for %s, but runs on %s"
+                        .formatted(String.join(" and ", asked), String.join(" and ", given));
+    }
+
+    private Installed installedFor(final Manifest manifest, final Offer offer) throws IOException {
+        final FunctionRuntime runtime = manifest.runtime();
+        final String asked = runtime.versionIn(manifest.options().runtimeName());
+        // Berth's own handlers need the worker's classes, which an older Java cannot load.
+        final boolean isChosen =
+                !manifest.options().isLegacy()
+                        && runtime != FunctionRuntime.HANDLER
+                        && offer.versions().containsKey(asked);
+        final String version = isChosen ? asked : "";
+        final String name = "bootstrap-" + runtime.text() + version;
+        final Installed known = installed.get(name);
+        return isIntact(known) ? known : install(runtime, offer, version, name);
+    }
+
+    /** Checks that the bootstrap files were not deleted while the worker was running. */
+    private static boolean isIntact(final Installed known) {
+        return known != null && Files.isDirectory(known.bootstrap);
+    }
+
+    private synchronized Installed install(
+            final FunctionRuntime runtime,
+            final Offer offer,
+            final String version,
+            final String name)
+            throws IOException {
+        if (!isIntact(installed.get(name))) {
+            installed.remove(name);
+            final Interpreter interpreter = offer.find(runtime, version);
+            final Path directory = home.make().resolve(name);
+            Bootstraps.write(ManagedRuntime.of(runtime), interpreter, directory);
+            installed.put(name, new Installed(interpreter, directory));
+        }
+        return installed.get(name);
+    }
+}

@@ -1,0 +1,195 @@
+package io.berth.worker.runtime;
+
+import io.berth.code.CodeCache;
+import io.berth.code.Manifest;
+import io.berth.isolation.Launcher;
+import io.berth.worker.sandbox.SandboxSpec;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The directories and environment of one sandbox while its start is prepared. A {@link Path} is on
+ * the host, and a directory given as text is as the function sees it.
+ */
+final class Site {
+    private static final String TASK = "/var/task";
+    private static final String OPT = "/opt";
+
+    /** Memory that a JVM or Node needs in addition to its heap. */
+    private static final int BESIDE_HEAP_MB = 64;
+
+    final SandboxSpec spec;
+    final Manifest manifest;
+    final Path code;
+
+    /** The function's merged layers, or null. */
+    final Path layers;
+
+    /** The operator's layer, which the function sees under the same path, or null. */
+    final Path defaultLayer;
+
+    final String taskRoot;
+    final String layersRoot;
+    final String runtimeRoot;
+
+    /** Starts as the function's own variables. */
+    final Map<String, String> environment;
+
+    /** Receives lines for the function's log. */
+    final Consumer<String> notes;
+
+    /**
+     * @param bootstrap the directory of Berth's bootstrap, or null if the function has its own.
+     */
+    Site(
+            final SandboxSpec spec,
+            final CodeCache.Code code,
+            final Launcher launcher,
+            final Path bootstrap,
+            final Path defaultLayer,
+            final Consumer<String> notes) {
+        this.spec = spec;
+        this.code = code.directory();
+        this.defaultLayer = defaultLayer;
+        this.notes = notes;
+        manifest = code.manifest();
+        layers = code.layers();
+        taskRoot = launcher.codePath(this.code);
+        layersRoot = launcher.layersPath(layers);
+        environment = new HashMap<>(manifest.environment());
+        if (bootstrap != null) {
+            runtimeRoot = launcher.runtimePath(bootstrap);
+        } else {
+            runtimeRoot = isIsolated() && !isLegacy() ? "/var/runtime" : taskRoot;
+        }
+    }
+
+    boolean isLegacy() {
+        return manifest.options().isLegacy();
+    }
+
+    /** Returns whether the sandbox has a file system of its own, with Lambda's paths. */
+    boolean isIsolated() {
+        return taskRoot.equals(TASK);
+    }
+
+    /** Returns the function's own value of a variable, or an empty text. */
+    String given(final String variable) {
+        return manifest.environment().getOrDefault(variable, "");
+    }
+
+    int heapMb() {
+        final int memoryMb = spec.memoryMb();
+        return Math.max(memoryMb / 2, Math.min(memoryMb * 85 / 100, memoryMb - BESIDE_HEAP_MB));
+    }
+
+    /**
+     * Returns the version that runs, then the one that the function names if it differs. Libraries
+     * packed for that one often work on the other.
+     */
+    List<String> versions(final Interpreter interpreter) {
+        return Stream.of(
+                        interpreter.version(),
+                        manifest.runtime().versionIn(manifest.options().runtimeName()))
+                .filter(version -> !version.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns these directories under /opt. Without namespaces, /opt is the host's own. */
+    List<String> inLayers(final List<String> directories) {
+        return layers == null && (isLegacy() || !isIsolated())
+                ? List.of()
+                : directories.stream().map(directory -> layersRoot + "/" + directory).toList();
+    }
+
+    /** Returns those of the directories that the default layer has. */
+    List<String> inDefaultLayer(final List<String> directories) {
+        return defaultLayer == null
+                ? List.of()
+                : directories.stream()
+                        .map(defaultLayer::resolve)
+                        .filter(Files::isDirectory)
+                        .map(Path::toString)
+                        .toList();
+    }
+
+    /** Sets a search path, unless it is empty or the function sets it. */
+    void searchPath(final String variable, final List<List<String>> parts) {
+        final String path =
+                parts.stream().flatMap(List::stream).distinct().collect(Collectors.joining(":"));
+        if (!path.isEmpty()) {
+            environment.putIfAbsent(variable, path);
+        }
+    }
+
+    /**
+     * Returns the programs in {@code extensions} of the layers. A function's replace the default's.
+     */
+    List<String> extensions() {
+        final Map<String, String> byName = new TreeMap<>();
+        if (defaultLayer != null && !isLegacy()) {
+            addExtensions(defaultLayer, defaultLayer.toString(), byName);
+        }
+        if (layers != null) {
+            addExtensions(layers, layersRoot, byName);
+        }
+        return new ArrayList<>(byName.values());
+    }
+
+    private void addExtensions(
+            final Path layer, final String root, final Map<String, String> byName) {
+        for (final Path file : HostPrograms.list(layer.resolve("extensions"))) {
+            final String seen = root + "/extensions/" + file.getFileName();
+            if (HostPrograms.isProgram(file)) {
+                byName.put(file.getFileName().toString(), seen);
+            } else if (Files.isRegularFile(file)) {
+                notes.accept("warning: " + seen + " is not started, because it is not executable");
+            }
+        }
+    }
+
+    /**
+     * Returns the host's file for a path as a function names it in Lambda, or null if it lies
+     * outside the code, the layers and the system's programs.
+     */
+    Path locate(final String named) {
+        final Path path;
+        try {
+            path = Path.of(TASK).resolve(named).normalize();
+        } catch (final InvalidPathException unencodable) {
+            return null;
+        }
+        if (path.startsWith(TASK)) {
+            return code.resolve(Path.of(TASK).relativize(path));
+        }
+        if (layers != null && path.startsWith(OPT)) {
+            return layers.resolve(Path.of(OPT).relativize(path));
+        }
+        final boolean isVisible =
+                !isIsolated()
+                        || path.startsWith("/usr")
+                        || path.startsWith("/bin")
+                        || defaultLayer != null && path.startsWith(defaultLayer);
+        return isVisible ? path : null;
+    }
+
+    /** Returns the path under which the function sees a result of {@link #locate}. */
+    String seen(final Path file) {
+        if (file.startsWith(code)) {
+            return taskRoot + "/" + code.relativize(file);
+        }
+        return layers != null && file.startsWith(layers)
+                ? layersRoot + "/" + layers.relativize(file)
+                : file.toString();
+    }
+}
