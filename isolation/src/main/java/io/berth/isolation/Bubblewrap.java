@@ -55,7 +55,8 @@ final class Bubblewrap implements Confinement {
                 "--info-fd 3 --seccomp 4 --cap-drop ALL --chdir / --proc /proc --dev /dev",
                 Programs.line(mounts(files.of(spec, serial, user, directory))),
                 becomeUser.formatted(user),
-                "/bin/sh -s",
+                files.entryShell(spec),
+                "-s",
                 "3>" + Programs.quote(PidFile.in(directory).file()),
                 "4<" + Programs.quote(filter()));
     }
@@ -73,6 +74,7 @@ final class Bubblewrap implements Confinement {
             options.addAll(
                     switch (entry.type()) {
                         case READ_ONLY -> List.of("--ro-bind", entry.source().toString(), target);
+                        case DISK -> List.of("--bind", entry.source().toString(), target);
                         case LINK -> List.of("--symlink", entry.source().toString(), target);
                         case DIRECTORY -> List.of("--dir", target);
                         case SCRATCH ->

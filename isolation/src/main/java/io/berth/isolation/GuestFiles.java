@@ -26,7 +26,11 @@ final class GuestFiles {
     /** Bounds the mounts of one guest, because each takes time and kernel memory. */
     private static final int MAX_ENTRIES = 500;
 
-    private static final long MAX_TMP_BYTES = 512L << 20;
+    private static final Path BASH = Path.of("/bin/bash");
+
+    /** Where the host's shell appears when bash covers it. It starts faster than bash. */
+    private static final Path HOST_SHELL = Path.of("/var/berth/sh");
+
     private static final List<String> SYSTEM =
             List.of("/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64");
     private static final List<String> CERTIFICATES =
@@ -68,9 +72,14 @@ final class GuestFiles {
     private final List<Entry> system = new ArrayList<>();
     private final List<Path> secrets;
 
+    /** The mounts that make bash the guest's /bin/sh; empty if that is needless or impossible. */
+    private final List<Entry> bashAsShell;
+
     /** The kind of mount or link at a path in the sandbox. */
     enum Type {
         READ_ONLY,
+        /** A writable file system that is mounted on the host path. */
+        DISK,
         LINK,
         /** An empty directory, which is read-only like the root. */
         DIRECTORY,
@@ -83,7 +92,7 @@ final class GuestFiles {
     /**
      * One mount or link.
      *
-     * @param source the host path of a read-only mount, or the destination of a link.
+     * @param source the host path of a mount, or the destination of a link.
      * @param bytes the size of a scratch mount.
      */
     record Entry(Type type, Path target, Path source, long bytes) {
@@ -94,6 +103,14 @@ final class GuestFiles {
 
     GuestFiles(final List<Path> secrets) throws IOException {
         this.secrets = secrets;
+        // A mount covers the link's target, which must not be a program such as BusyBox.
+        final Path shell = Path.of(Programs.SHELL).toRealPath();
+        bashAsShell =
+                shell.endsWith("dash") && Files.isExecutable(BASH)
+                        ? List.of(
+                                Entry.readOnly(shell, BASH.toRealPath()),
+                                Entry.readOnly(HOST_SHELL, shell))
+                        : List.of();
         for (final String name : SYSTEM) {
             final Path path = Path.of(name);
             if (Files.isSymbolicLink(path)) {
@@ -120,13 +137,7 @@ final class GuestFiles {
     List<Entry> of(final GuestSpec spec, final long serial, final long user, final Path directory)
             throws IOException {
         final List<Entry> entries = new ArrayList<>();
-        // A tmpfs counts as memory. Cap it, so that filling it gives ENOSPC, not an OOM kill.
-        entries.add(
-                new Entry(
-                        Type.SCRATCH,
-                        Path.of("/tmp"),
-                        null,
-                        Math.min(MAX_TMP_BYTES, spec.memoryBytes() / 2)));
+        entries.add(tmp(spec, TmpDisks.mountPoint(directory)));
         entries.add(new Entry(Type.SCRATCH, Path.of("/dev/shm"), null, spec.memoryBytes() / 8));
         for (final Entry entry : system) {
             if (entry.type == Type.LINK) {
@@ -137,6 +148,9 @@ final class GuestFiles {
         }
         for (final Path path : new TreeSet<>(spec.readOnly())) {
             show(path, entries);
+        }
+        if (!spec.keepsHostShell()) {
+            entries.addAll(bashAsShell);
         }
         entries.add(Entry.readOnly(Path.of(CODE), spec.code()));
         if (spec.runtime() != null) {
@@ -151,6 +165,25 @@ final class GuestFiles {
         }
         entries.sort(Comparator.comparing(Entry::target));
         return entries;
+    }
+
+    /** Returns the shell that runs the {@link EntryScript}, as the guest sees it. */
+    String entryShell(final GuestSpec spec) {
+        return spec.keepsHostShell() || bashAsShell.isEmpty()
+                ? Programs.SHELL
+                : HOST_SHELL.toString();
+    }
+
+    private static Entry tmp(final GuestSpec spec, final Path disk) {
+        final Path target = Path.of("/tmp");
+        // A tmpfs counts as memory. Cap it, so that filling it gives ENOSPC, not an OOM kill.
+        return Files.isDirectory(disk)
+                ? new Entry(Type.DISK, target, disk, 0)
+                : new Entry(
+                        Type.SCRATCH,
+                        target,
+                        null,
+                        Math.min((long) spec.tmpMb() << 20, spec.memoryBytes() / 2));
     }
 
     private static void showLayers(final Path layers, final List<Entry> entries)
@@ -221,7 +254,7 @@ final class GuestFiles {
         return entries.stream()
                 .filter(entry -> path.startsWith(entry.target))
                 .max(Comparator.comparing(Entry::target))
-                .filter(nearest -> nearest.source != null)
+                .filter(nearest -> nearest.type == Type.READ_ONLY || nearest.type == Type.LINK)
                 .isPresent();
     }
 

@@ -17,8 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * A guest that shares the worker's kernel. It starts as a shell that joins its network and cgroups
- * and then waits. That step does not depend on the function, so it can be done in advance.
+ * A guest that shares the worker's kernel. It starts as a shell that joins its network and cgroups,
+ * mounts its /tmp, and then waits. That step does not depend on the function, so it can be done in
+ * advance.
  */
 final class HostGuest implements Guest {
     /** Caps a guest's use of the worker's descriptors: four per slot of the largest sandbox. */
@@ -59,9 +60,10 @@ final class HostGuest implements Guest {
             pipe = Epoll.isAvailable() ? new OutputPipe() : null;
             process =
                     Programs.startUntilReady(
-                            port.wrapper(),
-                            port.script()
-                                    + limits.joinScript()
+                            parts.tmp().wrap(port.wrapper()),
+                            parts.tmp()
+                                            .prepareDuring(
+                                                    port.script() + limits.joinScript(), directory)
                                     + "printf '\\0' >&2; exec 2>&1; read -r _; . "
                                     + Programs.quote(directory.resolve("start")),
                             pipe == null ? Redirect.PIPE : Redirect.to(pipe.file()));
@@ -89,6 +91,7 @@ final class HostGuest implements Guest {
                             environment(spec),
                             parts.codePath(spec.code()),
                             parts.confinement().hasNamespaces() && !limits.countsTasks());
+            parts.tmp().assign(this, spec, directory, process.pid());
             Files.writeString(
                     directory.resolve("start"),
                     limits.assign(spec, process.pid())

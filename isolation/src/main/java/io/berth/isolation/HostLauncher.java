@@ -38,6 +38,7 @@ final class HostLauncher implements Launcher {
     private Limits.Factory limits = name -> new WatchedLimits();
     private boolean areGuestsNiced = true;
     private Network network;
+    private TmpDisks tmp;
     private LauncherKind chosen;
     private Parts parts;
     private HostGuests guests;
@@ -46,6 +47,7 @@ final class HostLauncher implements Launcher {
     record Parts(
             Confinement confinement,
             Network network,
+            TmpDisks tmp,
             Limits.Factory limits,
             Workspace workspace,
             CpuLedger ledger,
@@ -78,6 +80,7 @@ final class HostLauncher implements Launcher {
             protections.add(chooseConfinement());
             protections.add(network.protection());
             protections.add(limited);
+            protections.add(tmp.protection());
         } catch (final IOException | RuntimeException failed) {
             close();
             throw failed;
@@ -157,10 +160,12 @@ final class HostLauncher implements Launcher {
                         ? new PrivateNetwork(
                                 settings, workspace.directory().resolve("router"), eventLoop())
                         : new HostNetwork(eventLoop());
+        tmp = TmpDisks.open(confinement, workspace.directory(), warnings);
         parts =
                 new Parts(
                         confinement,
                         network,
+                        tmp,
                         limits,
                         workspace,
                         ledger,
@@ -254,6 +259,9 @@ final class HostLauncher implements Launcher {
     private void closeGuests() {
         if (guests != null) {
             guests.close();
+        }
+        if (tmp != null) {
+            tmp.close();
         }
         if (network != null) {
             network.close();

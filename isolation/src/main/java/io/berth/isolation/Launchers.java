@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 
 /** Creates a worker's {@link Launcher}. */
 public final class Launchers {
+    private static final String DOCTOR = "berth-doctor-";
+
     private Launchers() {}
 
     /**
@@ -48,7 +50,12 @@ public final class Launchers {
      * @throws IOException if such a worker could not run function processes at all.
      */
     public static List<Protection> examine(final IsolationSettings settings) throws IOException {
-        final Path directory = Files.createTempDirectory("berth-doctor-");
+        // Unlike /tmp, this directory is on a disk, as a worker's usually is.
+        final Path onDisk = Path.of("/var/tmp");
+        final Path directory =
+                Files.isWritable(onDisk)
+                        ? Files.createTempDirectory(onDisk, DOCTOR)
+                        : Files.createTempDirectory(DOCTOR);
         try (HostLauncher launcher = new HostLauncher(settings, directory, false, warning -> {})) {
             return launcher.protections();
         } finally {

@@ -80,7 +80,7 @@ final class Runc implements Confinement {
                 "process",
                         Map.of(
                                 "args",
-                                List.of(Programs.SHELL, "-s"),
+                                List.of(files.entryShell(spec), "-s"),
                                 "cwd",
                                 "/",
                                 "user",
@@ -101,6 +101,9 @@ final class Runc implements Confinement {
             switch (entry.type()) {
                 case READ_ONLY ->
                         mounts.add(mount("bind", entry.source(), entry.target(), "rbind,rro"));
+                case DISK ->
+                        mounts.add(
+                                mount("bind", entry.source(), entry.target(), "bind,nosuid,nodev"));
                 case LINK ->
                         Files.createSymbolicLink(
                                 createDirectories(root, entry.target().getParent())

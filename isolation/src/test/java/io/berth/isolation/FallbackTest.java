@@ -21,6 +21,7 @@ class FallbackTest {
             AUTO       | bwrap runc        | none: functions are plain processes
             AUTO       | setsid unshare ip | none: functions are plain processes
             AUTO       | nft               | functions have no network access: nft is not installed
+            AUTO       | mke2fs            | half of a function's memory, since no disk image can be mounted: mke2fs is not installed
             BUBBLEWRAP | bwrap             | berth.worker.isolation=bubblewrap does not work here: bwrap is not installed
             """)
     void shouldNameWhatIsMissing(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.isolation.GuestEnd.Cause;
 import io.netty.channel.Channel;
@@ -198,7 +199,6 @@ class LauncherContractTest {
                 echo $(grep -E 'CapPrm|NoNewPrivs' /proc/self/status) $(ls /proc/self/fd)
                 unshare --user true || echo no namespace
                 cat /proc/{cmdline,config.gz,kallsyms,keys,timer_list} | wc -c
-                head -c 40M /dev/zero >/tmp/new || du -m /tmp/new | cut -f1
                 """;
         assertEquals(
                 """
@@ -207,8 +207,7 @@ class LauncherContractTest {
                 writes /dev/shm/new
                 CapPrm: 0000000000000000 NoNewPrivs: 1 0 1 2 3
                 no namespace
-                0
-                32""",
+                0""",
                 Scripts.outputOf(
                                 scripts.start(
                                         scripts.spec(
@@ -217,6 +216,102 @@ class LauncherContractTest {
                                                 home,
                                                 bootstrap)))
                         .replaceFirst("^[34]\n", ""));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
+    void shouldConfineALayer(final LauncherKind kind) throws IOException {
+        assertLayerConfined(scripts(kind));
+    }
+
+    /** The layer's files have no protection of their own, and its links point at the worker's. */
+    static void assertLayerConfined(final Scripts scripts) throws IOException {
+        final Path secret = Scripts.writable(scripts.state.resolveSibling("layer.key"), "key");
+        final Path layers = scripts.code.resolveSibling("layers");
+        Scripts.writable(layers.resolve("data"), "data\n");
+        Scripts.writable(
+                layers.resolve("bin/tool"),
+                """
+                #!/bin/sh
+                exec 2>/dev/null
+                cat /opt/data /opt/absolute /opt/relative
+                echo changed >/opt/data || touch /opt/new || rm /opt/data || echo read-only
+                chmod 700 /opt/data || ln /opt/data /tmp/link || mount -o remount,rw /opt || echo fixed
+                [ "$(/opt/id -u)" = "$(id -u)" ] && echo same user
+                echo $(grep -E 'CapPrm|NoNewPrivs|Seccomp:' /proc/self/status)
+                """);
+        Files.createSymbolicLink(layers.resolve("absolute"), secret);
+        Files.createSymbolicLink(layers.resolve("relative"), layers.relativize(secret));
+        Programs.run(List.of("install", "-m", "6755", "/usr/bin/id", layers.toString()), "");
+
+        assertEquals(
+                """
+                data
+                read-only
+                fixed
+                same user
+                CapPrm: 0000000000000000 NoNewPrivs: 1 Seccomp: 2""",
+                Scripts.outputOf(
+                        scripts.start(
+                                scripts.spec(
+                                        List.of("/opt/bin/tool"),
+                                        layers,
+                                        GuestSpec.DEFAULT_TMP_MB))));
+        assertEquals(
+                "755 read-only",
+                scripts.run(
+                        "echo $(stat -c %a /opt) $(ls -A /opt) $(touch /opt/new 2>/dev/null || echo read-only)"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
+    void shouldHaveBashAsItsShellUnlessItKeepsTheHosts(final LauncherKind kind) throws IOException {
+        final Scripts scripts = scripts(kind);
+        final List<String> command =
+                List.of("/bin/sh", "-c", "echo ${BASH_VERSION:+bash} $(ls /var/runtime)");
+        final Path runtime =
+                Scripts.writable(scripts.code.resolveSibling("runtime/bootstrap"), "").getParent();
+        for (final boolean keeps : List.of(false, true)) {
+            final GuestSpec spec =
+                    new GuestSpec(
+                            command,
+                            Map.of(),
+                            scripts.code,
+                            List.of(),
+                            Scripts.MEMORY_MB,
+                            "tenant",
+                            "function",
+                            null,
+                            GuestSpec.DEFAULT_TMP_MB,
+                            List.of(),
+                            runtime,
+                            keeps);
+            final boolean isBash = !keeps || Path.of("/bin/sh").toRealPath().endsWith("bash");
+            assertEquals(
+                    isBash ? "bash bootstrap" : "bootstrap", Scripts.outputOf(scripts.start(spec)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
+    void shouldHaveATmpOfItsSizeBesideItsMemory(final LauncherKind kind) throws IOException {
+        final Scripts scripts = scripts(kind);
+        assumeTrue(scripts.hasTmpOnDisk(), "this host cannot mount disk images");
+        final List<String> fill =
+                List.of(
+                        "bash",
+                        "-c",
+                        "head -c 80M /dev/zero >/tmp/a && ! head -c 4M /dev/zero >/tmp/b");
+
+        final Guest guest = scripts.start(scripts.spec(fill, null, 80));
+
+        assertTrue(Scripts.outputOf(guest).endsWith("No space left on device"));
+        assertEquals(new GuestEnd(Cause.EXITED, 0), Scripts.endOf(guest));
+        assertEquals(
+                "1777 root",
+                scripts.run(
+                        "echo $(stat -c '%a %U' /tmp) $(ls -A /tmp); fallocate -l 512M /tmp/a; fallocate -l 8M /tmp/b 2>/dev/null && echo too large"));
+        assertEquals(List.of(), scripts.warnings);
     }
 
     @ParameterizedTest

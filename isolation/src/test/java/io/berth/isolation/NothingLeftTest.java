@@ -176,6 +176,18 @@ class NothingLeftTest {
         }
         assertFalse(
                 KernelFiles.read(Path.of("/proc/self/mountinfo")).contains(directory.toString()));
+        Programs.await(
+                "the release of the loop devices",
+                () ->
+                        KernelFiles.list(Path.of("/sys/block")).stream()
+                                .map(
+                                        device ->
+                                                KernelFiles.read(
+                                                        device.resolve("loop/backing_file")))
+                                .noneMatch(
+                                        image ->
+                                                image.contains(
+                                                        workspace.getFileName().toString())));
     }
 
     private static List<Path> madeFor(final Path workspace) {

@@ -1,6 +1,7 @@
 package io.berth.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,12 @@ class OrdinaryUserTest {
         try (scripts) {
             assertEquals("worker", scripts.run(Scripts.ASK_WORKER));
             LauncherContractTest.assertConfined(scripts);
+            LauncherContractTest.assertLayerConfined(scripts);
+            assertFalse(scripts.hasTmpOnDisk());
+            assertEquals(
+                    "32",
+                    scripts.run(
+                            "head -c 40M /dev/zero >/tmp/new 2>&- || du -m /tmp/new | cut -f1"));
             assertEquals("1024", scripts.run("ulimit -Hu"));
             final Guest greedy = scripts.start("dd if=/dev/zero bs=128M count=1 | sleep 40");
             assertEquals(GuestEnd.Cause.OUT_OF_MEMORY, Scripts.endOf(greedy).cause());

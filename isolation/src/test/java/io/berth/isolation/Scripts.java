@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -28,12 +29,13 @@ final class Scripts implements AutoCloseable {
     final HostLauncher launcher;
     final Path code;
     final Path state;
+    final List<String> warnings = new CopyOnWriteArrayList<>();
 
     Scripts(final IsolationSettings settings, final Path directory, final boolean useCgroups)
             throws IOException {
         code = readable(Files.createDirectories(directory.resolve("the code's place")));
         state = directory.resolve("worker/sandboxes");
-        launcher = new HostLauncher(settings, state, useCgroups, System.err::println);
+        launcher = new HostLauncher(settings, state, useCgroups, warnings::add);
     }
 
     /** Skips the test where the host can't. */
@@ -115,6 +117,39 @@ final class Scripts implements AutoCloseable {
                 MEMORY_MB,
                 "tenant",
                 "function");
+    }
+
+    GuestSpec spec(
+            final List<String> command,
+            final Path layers,
+            final int tmpMb,
+            final Path... readOnly) {
+        return new GuestSpec(
+                command,
+                Map.of(),
+                code,
+                List.of(readOnly),
+                MEMORY_MB,
+                "tenant",
+                "function",
+                layers,
+                tmpMb,
+                List.of());
+    }
+
+    /** Creates an executable file and its directories, which any user may write to. */
+    static Path writable(final Path file, final String content) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, content);
+        for (final Path path : List.of(file.getParent(), file)) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxrwxrwx"));
+        }
+        return file;
+    }
+
+    boolean hasTmpOnDisk() {
+        return launcher.protections().stream()
+                .anyMatch(part -> part.name().equals("sandbox /tmp") && part.isComplete());
     }
 
     Guest start(final String script) throws IOException {
