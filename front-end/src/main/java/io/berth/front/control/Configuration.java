@@ -9,6 +9,7 @@ import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeChoice;
 import io.berth.code.SandboxOptions;
@@ -26,6 +27,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -102,7 +104,6 @@ final class Configuration {
                         });
         keep(kept, "Description", input.text("Description", 256));
         OptionFields.take(input, options, warnings);
-        input.refuse("Layers");
         if (input.has(RUNTIME)) {
             final String name = input.text(RUNTIME, 64);
             runtime = runtimeOf(name);
@@ -112,6 +113,17 @@ final class Configuration {
         if (input.has(ENVIRONMENT)) {
             environment = input.object(ENVIRONMENT).texts("Variables");
             kept.putObject(ENVIRONMENT);
+        }
+        return this;
+    }
+
+    /** Applies the request's {@code Layers}, if it has that field. */
+    Configuration takeLayers(final Catalog catalog, final FunctionName name, final Input input) {
+        if (input.has("Layers")) {
+            final List<Layer> layers =
+                    FunctionLayers.resolve(
+                            catalog.layers, name, input, options.declared().layers());
+            options.set(draft -> draft.layers = layers);
         }
         return this;
     }
@@ -217,6 +229,7 @@ final class Configuration {
         json.putObject("SnapStart").put("ApplyOn", "None").put("OptimizationStatus", "Off");
         json.setAll(kept);
         json.setAll(options.fields(runtime));
+        FunctionLayers.addTo(json, function.name().region(), options.declared().layers());
         keep(json, "Description", version.note("Description").textValue());
         if (manifest != null) {
             json.put("Handler", handler);

@@ -4,10 +4,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.CodeClient;
-import io.berth.code.Deployment;
 import io.berth.code.Manifest;
 import io.berth.control.ControlException;
 import io.berth.front.http.Chunks;
@@ -84,11 +82,6 @@ final class Documents {
     /** Stores the notes and returns their digest, or an empty string if the notes are empty. */
     String store(final String tenant, final ObjectNode notes) {
         return notes.isEmpty() ? "" : access(() -> nodes.put(tenant, Json.bytes(notes)));
-    }
-
-    FunctionSettings store(
-            final FunctionSettings settings, final Manifest manifest, final Archive archive) {
-        return access(() -> Deployment.store(nodes, settings, manifest, archive));
     }
 
     Chunks download(final Manifest manifest) {

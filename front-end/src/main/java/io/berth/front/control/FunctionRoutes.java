@@ -56,7 +56,10 @@ final class FunctionRoutes {
             final Input input = upload.read(request.body()).require("FunctionName", "Role", "Code");
             final FunctionName name = newName(request, input);
             final Warnings warnings = new Warnings();
-            final Configuration wanted = Configuration.ofNew(name).take(input, warnings);
+            final Configuration wanted =
+                    Configuration.ofNew(name)
+                            .take(input, warnings)
+                            .takeLayers(catalog, name, input);
             final boolean publishes = input.isTrue("Publish");
             final Archive archive = upload.archive(input.object("Code"));
             final FunctionName deployed =
@@ -147,6 +150,7 @@ final class FunctionRoutes {
                     function.revise();
                     return Configuration.read(catalog, function)
                             .take(input, warnings)
+                            .takeLayers(catalog, name, input)
                             .store(catalog, archive, warnings);
                 });
     }
@@ -165,7 +169,7 @@ final class FunctionRoutes {
                             final Configuration current = Configuration.read(catalog, function);
                             checkCode(input.text("CodeSha256", 256), current.codeSha256());
                             if (deployments.makesVersion(function, current.settings())) {
-                                function.countPublication();
+                                function.advanceRevision();
                             }
                             next.set(function.versions().nextVersion());
                             if (description != null) {

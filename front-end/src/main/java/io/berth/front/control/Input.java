@@ -51,6 +51,23 @@ record Input(JsonNode json) {
     }
 
     String text(final String field, final int maxLength, final String pattern) {
+        final String text = text(field, Integer.MAX_VALUE);
+        // Lambda reports both violations. Very long texts are not matched, to bound the work.
+        if (text != null
+                && text.length() > maxLength
+                && text.length() <= 4 * maxLength
+                && !text.matches(pattern)) {
+            throw LambdaError.validation(
+                    List.of(
+                            LambdaError.violation(
+                                    text,
+                                    member(field),
+                                    "satisfy regular expression pattern: " + pattern),
+                            LambdaError.violation(
+                                    text,
+                                    member(field),
+                                    "have length less than or equal to " + maxLength)));
+        }
         return matching(text(field, maxLength), field, pattern);
     }
 

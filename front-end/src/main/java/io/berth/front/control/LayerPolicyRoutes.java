@@ -10,7 +10,6 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -112,7 +111,7 @@ final class LayerPolicyRoutes {
             final LayerVersion version,
             final Consumer<Map<String, String>> edit) {
         StoredFunction.checkRevision(
-                request.query(REVISION), List.of(version.revisionId()), "GetLayerPolicy");
+                request.query(REVISION), version.revisionId()::equals, "GetLayerPolicy");
         final Map<String, String> statements = new LinkedHashMap<>(version.policy());
         edit.accept(statements);
         return statements;

@@ -8,7 +8,6 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.wire.Qualifier;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -108,8 +107,8 @@ final class PolicyRoutes {
         StoredFunction.checkRevision(
                 revisionId,
                 function.note(POLICY).isEmpty()
-                        ? function.revisionIds()
-                        : List.of(revisionId(function)),
+                        ? function::isCurrent
+                        : revisionId(function)::equals,
                 "GetPolicy");
         return function.edit().withObjectProperty(POLICY);
     }

@@ -10,6 +10,7 @@ import io.berth.front.http.LambdaError;
 import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -21,7 +22,8 @@ import java.util.stream.IntStream;
  */
 record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode notes) {
     private static final String REVISION = "Revision";
-    private static final String PUBLISHED = "Published";
+    private static final String STAGE = "RevisionStage";
+    private static final int MAX_VALID_STAGES = 1_000;
     private static final int PENDING = -1;
     private static final String MADE = "MadeAtRevision";
 
@@ -87,21 +89,21 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
 
     /** Like {@link #edit}, but also changes the revision ID. */
     ObjectNode revise() {
-        return edit().put(REVISION, note(REVISION).asLong() + 1).without(PUBLISHED);
+        return edit().put(REVISION, note(REVISION).asLong() + 1).without(STAGE);
     }
 
-    /** Changes the revision ID as publishing does in Lambda. The previous ID stays valid. */
-    void countPublication() {
-        edit().put(PUBLISHED, publications() + 1);
+    /** Changes the revision ID, as tags and publishing do. The previous ID stays valid. */
+    void advanceRevision() {
+        edit().put(STAGE, stage() + 1);
     }
 
-    private int publications() {
-        return Math.max(0, note(PUBLISHED).asInt());
+    private int stage() {
+        return Math.max(0, note(STAGE).asInt());
     }
 
     /** Returns the RevisionId, which also changes when {@code berth} deploys or moves an alias. */
     String revisionId() {
-        return revisionId(publications());
+        return revisionId(stage());
     }
 
     /** Returns the RevisionId for the response to a change, which Lambda reports as pending. */
@@ -115,11 +117,13 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
         return stage == 0 ? idOf(changedAtNs, revision) : idOf(changedAtNs, revision, stage);
     }
 
-    /** Returns all IDs that the current settings have had. A client may send any of them. */
-    List<String> revisionIds() {
-        return IntStream.rangeClosed(PENDING, Math.min(publications(), versions.nextVersion()))
+    /** Returns whether the current settings have had this ID, at first or recently. */
+    boolean isCurrent(final String revisionId) {
+        return IntStream.concat(
+                        IntStream.of(PENDING, 0),
+                        IntStream.iterate(stage(), n -> n > 0, n -> n - 1).limit(MAX_VALID_STAGES))
                 .mapToObj(this::revisionId)
-                .toList();
+                .anyMatch(revisionId::equals);
     }
 
     String idOf(final Object... content) {
@@ -129,11 +133,14 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
 
     void checkRevision(final Input input) {
         checkRevision(
-                input.text("RevisionId", Integer.MAX_VALUE), revisionIds(), "GetFunction/GetAlias");
+                input.text("RevisionId", Integer.MAX_VALUE),
+                this::isCurrent,
+                "GetFunction/GetAlias");
     }
 
-    static void checkRevision(final String said, final List<String> valid, final String reader) {
-        if (said != null && !valid.contains(said)) {
+    static void checkRevision(
+            final String said, final Predicate<String> isValid, final String reader) {
+        if (said != null && !isValid.test(said)) {
             throw new LambdaError(
                     412,
                     "PreconditionFailedException",

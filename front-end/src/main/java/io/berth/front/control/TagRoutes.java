@@ -48,6 +48,7 @@ final class TagRoutes {
                 name,
                 function -> {
                     add(function.existing(), tags);
+                    function.advanceRevision();
                     return Catalog.Change.NOTES;
                 });
         return Response.empty(204);
@@ -62,6 +63,7 @@ final class TagRoutes {
                 nameOf(request),
                 function -> {
                     tagsOf(function.existing()).remove(keys);
+                    function.advanceRevision();
                     return Catalog.Change.NOTES;
                 });
         return Response.empty(204);
@@ -88,7 +90,14 @@ final class TagRoutes {
     private static FunctionName nameOf(final Request request) {
         if (!request.parameter("name").matches("arn:.+:function:.+")) {
             Input.matching(request.parameter("name"), "Resource", RESOURCE);
-            throw LambdaError.unsupported("A tag on anything but a function");
+            final String arn = request.parameter("name");
+            throw switch (arn.split(":")[5]) {
+                case "event-source-mapping" ->
+                        LambdaError.notFound("Event source mapping not found: " + arn);
+                case "capacity-provider" ->
+                        LambdaError.notFound("Capacity provider not found: " + arn);
+                default -> LambdaError.unsupported("A tag on anything but a function");
+            };
         }
         final FunctionName name = FunctionName.of(request);
         if (name.qualifier() != null) {

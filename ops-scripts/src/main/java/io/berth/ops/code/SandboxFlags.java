@@ -7,6 +7,7 @@ import io.berth.ops.command.MegabytesConverter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options for a function's sandbox. An omitted option leaves its setting unchanged. */
@@ -23,6 +24,13 @@ public final class SandboxFlags {
                     "aarch64", "arm64",
                     "warning", "WARN",
                     "critical", "FATAL");
+
+    @Option(
+            names = "--layer",
+            paramLabel = "NAME:VERSION",
+            description =
+                    "A layer to unpack at /opt; repeatable, up to 5. The given layers replace the function's current ones, and --layer '' removes all.")
+    private List<String> layers;
 
     @Option(
             names = "--architecture",
@@ -83,6 +91,16 @@ public final class SandboxFlags {
             final LogSettings logging = logging(options);
             options.set(draft -> draft.logging = logging);
         }
+    }
+
+    /** Returns the names of the wanted layers, or null if the layers stay as they are. */
+    public List<String> layers() {
+        return layers == null
+                ? null
+                : layers.stream()
+                        .flatMap(names -> Stream.of(names.split("[,\\s]+")))
+                        .filter(name -> !name.isEmpty())
+                        .toList();
     }
 
     private boolean hasLevel() {

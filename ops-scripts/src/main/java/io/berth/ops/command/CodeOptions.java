@@ -65,6 +65,11 @@ final class CodeOptions extends SettingOptions {
         sandbox.applyTo(options);
     }
 
+    /** Returns the names of the layers, or null if the option was not given. */
+    List<String> layers() {
+        return sandbox.layers();
+    }
+
     boolean isIsolated() {
         return given(isolated, false);
     }

@@ -4,6 +4,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
 import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeChoice;
 import io.berth.code.WorkerLabels;
@@ -12,6 +13,7 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.code.ClusterLayers;
 import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.LocalCode;
 import io.berth.ops.output.Errors;
@@ -20,6 +22,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -131,6 +134,15 @@ final class FunctionChange implements AutoCloseable {
         }
         cell.checkBookings("a function in a process");
         try {
+            if (options.layers() != null) {
+                final List<Layer> layers =
+                        new ClusterLayers(cell, connection.code())
+                                .resolve(
+                                        wanted.tenant(),
+                                        options.layers(),
+                                        declared.declared().layers());
+                declared.set(draft -> draft.layers = layers);
+            }
             declared.warnings().forEach(this::warn);
             final Manifest complete = declared.applyTo(manifest);
             final RuntimeChoice choice =

@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.FunctionInfo;
+import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
@@ -73,11 +74,7 @@ final class FunctionText {
         final LogSettings logging = options.logging();
         report.put("runtimeName", options.runtimeName());
         report.put("architecture", options.architecture());
-        report.put(
-                "layers",
-                options.layers().stream()
-                        .map(layer -> layer.name() + ':' + layer.version())
-                        .toList());
+        report.put("layers", options.layers().stream().map(Layer::title).toList());
         report.put("ephemeralStorageMb", options.tmpMb());
         report.put("logFormat", logging.isJson() ? "json" : "text");
         report.put("logLevel", logging.isJson() ? logging.applicationLevel() : "");

@@ -159,6 +159,7 @@ class ControlPlaneTest {
         final String created = ask("POST <functions> {<new>}").path("RevisionId").asText();
         final String active = ask("GET <it>/configuration").path("RevisionId").asText();
         ask("POST <it>/versions {RevisionId:'" + created + "'}");
+        ask("POST <tags> {Tags:{k:'v'}}");
         final String published = ask("GET <it>/configuration").path("RevisionId").asText();
         assertEquals(3, Stream.of(created, active, published).distinct().count());
         revision =
@@ -207,6 +208,21 @@ class ControlPlaneTest {
                 ask("PUT <it>/configuration {VpcConfig:{SubnetIds:[]}}")
                         .at("/VpcConfig/SubnetIds")
                         .toString());
+    }
+
+    @Test
+    void shouldSetLayersInBothWaysAndKeepThemWithNewCode() {
+        final String publish = "POST /2018-10-31/layers/<f>/versions {Content:{ZipFile:'<other>'}}";
+        final String first = ask(publish).path("LayerVersionArn").asText();
+        final String second = ask(publish).path("LayerVersionArn").asText();
+        ask("POST <functions> {<new>,Layers:['" + first + "']}");
+        assertTrue(berth("describe").replaceAll(" +", " ").contains("layers " + function + ":1"));
+        assertTrue(berth("update", "--layer", function + ":2").contains("changed: layers"));
+        assertEquals(
+                List.of(second),
+                ask("PUT <it>/code {ZipFile:'<other>'}").path("Layers").findValuesAsText("Arn"));
+        berth("update", "--layer", "");
+        assertFalse(ask("GET <it>/configuration").has("Layers"));
     }
 
     @Test
