@@ -9,10 +9,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -126,8 +128,8 @@ public final class Archive {
     }
 
     /**
-     * Unpacks a zip into a new, world-readable directory. Only the executable bit of each file mode
-     * is kept. After a failure, the caller must delete the directory.
+     * Unpacks a zip into a new, world-readable directory. Files keep their times, and the
+     * executable bit of their modes. After a failure, the caller must delete the directory.
      *
      * @return the total size of the unpacked files.
      * @throws BadCode if the file is not valid function code.
@@ -151,13 +153,26 @@ public final class Archive {
                         isExecutable(entry.getKey(), entry.getValue().getUnixMode())
                                 ? EXECUTABLE
                                 : PLAIN);
+                setTime(target, entry.getValue());
             }
             for (final Map.Entry<String, String> link : layout.links.entrySet()) {
                 Files.createSymbolicLink(
                         directory.resolve(Utf8Paths.of(link.getKey())),
                         Utf8Paths.of(link.getValue()));
             }
+            for (final Map.Entry<String, ZipArchiveEntry> entry :
+                    layout.listedDirectories.entrySet()) {
+                setTime(directory.resolve(Utf8Paths.of(entry.getKey())), entry.getValue());
+            }
+            Bytecode.restoreSourceTimes(layout.files, directory);
             return layout.bytes();
+        }
+    }
+
+    private static void setTime(final Path file, final ZipArchiveEntry entry) throws IOException {
+        final Optional<FileTime> time = ZipTimes.of(entry);
+        if (time.isPresent()) {
+            Files.setLastModifiedTime(file, time.get());
         }
     }
 
@@ -167,7 +182,11 @@ public final class Archive {
     }
 
     private static ZipFile open(final Path file) throws IOException {
-        checkZipped(Files.size(file));
+        final long bytes = Files.size(file);
+        checkZipped(bytes);
+        if (bytes > MAX_BYTES) {
+            return LargeZip.open(file);
+        }
         // Count entries with the JDK, which creates no object per entry: a million objects would
         // fill the heap.
         try (java.util.zip.ZipFile counted =
@@ -198,8 +217,8 @@ public final class Archive {
     }
 
     static void checkZipped(final long bytes) {
-        if (bytes > MAX_BYTES) {
-            throw new BadCode.TooLarge((MAX_BYTES >> 20) + " MB when zipped");
+        if (bytes > MAX_STORED_BYTES) {
+            throw new BadCode.TooLarge((MAX_STORED_BYTES >> 20) + " MB when zipped");
         }
     }
 

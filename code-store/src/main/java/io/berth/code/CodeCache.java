@@ -5,15 +5,19 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
@@ -24,7 +28,7 @@ import java.util.regex.Pattern;
  */
 public final class CodeCache {
     private static final int MAX_MANIFESTS = 256;
-    private static final Pattern OURS = Pattern.compile("code-[0-9a-f-]{36}(\\.zip)?");
+    private static final Pattern OURS = Pattern.compile("code-[0-9a-f-]{36}(\\.zip|\\.pyc)?");
 
     private final Path directory;
     private final long mostBytes;
@@ -121,6 +125,21 @@ public final class CodeCache {
             return layers == null ? null : layers.path;
         }
 
+        /**
+         * Runs the compiler on the code and on the layers, each of which it gets once while they
+         * are cached. They are compiled apart, so a function cannot affect a layer that it shares.
+         *
+         * @param interpreter identifies the kind of bytecode.
+         */
+        public void compileOnce(
+                final String interpreter, final Executor executor, final Compiler compiler) {
+            for (final Tree tree : layers == null ? List.of(own) : List.of(own, layers)) {
+                if (tree.compiledFor.add(interpreter)) {
+                    executor.execute(() -> compile(tree, compiler));
+                }
+            }
+        }
+
         /** Releases the code for eviction, without doing I/O. */
         @Override
         public void close() {
@@ -129,6 +148,20 @@ public final class CodeCache {
                 held.clear();
             }
         }
+    }
+
+    /** Compiles the Python sources in a directory, which stays cached meanwhile. */
+    public interface Compiler {
+        void compile(Path sources, BytecodeSink sink);
+    }
+
+    /** Adds bytecode to cached code. Running sandboxes see each file whole or not at all. */
+    public interface BytecodeSink {
+        /**
+         * @param name relative to the sources. Any name but that of a source's bytecode is ignored.
+         * @throws IOException if the cache or the disk has no room to spare.
+         */
+        void add(String name, byte[] content) throws IOException;
     }
 
     /** Creates the directory of a tree, and reserves its space. */
@@ -147,6 +180,7 @@ public final class CodeCache {
         private final List<Tree> parts;
         private final Path path = newPath();
         private final CompletableFuture<Path> loaded = new CompletableFuture<>();
+        private final Set<String> compiledFor = ConcurrentHashMap.newKeySet();
         private long unpackedBytes;
         private long size;
         private int users;
@@ -300,6 +334,56 @@ public final class CodeCache {
 
     private void merge(final List<Tree> parts, final Tree tree) throws IOException {
         makeRoom(tree, LayerMerge.merge(parts.stream().map(part -> part.path).toList(), tree.path));
+    }
+
+    private void compile(final Tree tree, final Compiler compiler) {
+        synchronized (this) {
+            if (!trees.containsValue(tree)) {
+                return;
+            }
+            tree.count(1);
+        }
+        try {
+            compiler.compile(tree.path, (name, content) -> addBytecode(tree, name, content));
+        } finally {
+            synchronized (this) {
+                tree.count(-1);
+            }
+        }
+    }
+
+    private void addBytecode(final Tree tree, final String name, final byte[] content)
+            throws IOException {
+        // A second block is for the directory that the file may need.
+        final long size = content.length + 2L * ZipLayout.BLOCK;
+        if (!canSpare(tree, size)) {
+            throw new IOException("the code cache has no room to spare");
+        }
+        final Path file = Bytecode.prepareFile(tree.path, name);
+        if (file != null) {
+            makeRoom(tree, size);
+            // Renaming also leaves the old file intact for merged layers that link to it.
+            final Path partial = Path.of(newPath() + ".pyc");
+            try {
+                Files.setPosixFilePermissions(
+                        Files.write(partial, content),
+                        PosixFilePermissions.fromString("rw-r--r--"));
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        }
+    }
+
+    /** Bytecode only saves time, so it must leave half of the cache to code that has to start. */
+    private synchronized boolean canSpare(final Tree tree, final long size) {
+        return trees.containsValue(tree)
+                && trees.values().stream()
+                                        .filter(one -> one.users > 0)
+                                        .mapToLong(one -> one.size)
+                                        .sum()
+                                + size
+                        <= mostBytes / 2;
     }
 
     private void makeRoom(final Tree tree, final long size) throws IOException {

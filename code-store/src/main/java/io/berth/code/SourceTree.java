@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,9 +25,7 @@ public final class SourceTree {
     /** Excluded files, left by version control, local clusters, Python, editors and desktops. */
     private static final Pattern LEFT_OUT =
             Pattern.compile(
-                    "\\.(git|hg|svn|berth|idea|vscode|DS_Store|mypy_cache|pytest_cache|ruff_cache)|__pycache__|__MACOSX|Thumbs\\.db|\\..*\\.sw[a-p]|\\.[#_].*|#.*#|.*~");
-
-    private static final LocalDateTime TIME = LocalDateTime.of(2000, 2, 2, 12, 0);
+                    "\\.(git|hg|svn|berth|idea|vscode|DS_Store|mypy_cache|pytest_cache|ruff_cache)|__MACOSX|Thumbs\\.db|\\..*\\.sw[a-p]|\\.[#_].*|#.*#|.*~");
 
     private final Path root;
     private final SortedMap<String, Source> sources = new TreeMap<>();
@@ -63,8 +59,25 @@ public final class SourceTree {
         try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
             for (final Path child : children) {
                 final String name = Utf8Paths.text(child.getFileName());
-                if (!LEFT_OUT.matcher(name).matches()) {
+                if (name.equals(Bytecode.DIRECTORY)) {
+                    addBytecode(child, prefix + name + '/');
+                } else if (!LEFT_OUT.matcher(name).matches()) {
                     add(child, prefix + name);
+                }
+            }
+        }
+    }
+
+    /**
+     * Adds the bytecode that was compiled for deployment. The usual kind depends on file times, and
+     * appears whenever the code runs locally, which must not change the zip.
+     */
+    private void addBytecode(final Path directory, final String prefix) throws IOException {
+        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+                && Files.isReadable(directory)) {
+            for (final Path file : FileTrees.list(directory)) {
+                if (Files.isReadable(file) && Bytecode.isCheckedByHash(file)) {
+                    add(file, prefix + Utf8Paths.text(file.getFileName()));
                 }
             }
         }
@@ -114,13 +127,25 @@ public final class SourceTree {
                         && Files.isDirectory(directory.resolve("node-0"));
     }
 
+    /** Writes the reproducible zip. */
     public Archive pack(final Path zip) throws IOException {
+        return pack(zip, false);
+    }
+
+    /** Writes a zip that also has the files' times, for files that came out of a zip. */
+    public Archive packWithTimes(final Path zip) throws IOException {
+        return pack(zip, true);
+    }
+
+    private Archive pack(final Path zip, final boolean keepsTimes) throws IOException {
         try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
             for (final Map.Entry<String, Source> named : sources.entrySet()) {
                 final Source source = named.getValue();
                 final ZipArchiveEntry entry = new ZipArchiveEntry(named.getKey());
-                // Zip timestamps are in local time, so this stores the same value in any time zone.
-                entry.setTime(TIME.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
+                ZipTimes.clear(entry);
+                if (keepsTimes && source.modified() != null) {
+                    ZipTimes.setExact(entry, source.modified());
+                }
                 entry.setUnixMode(source.mode());
                 entry.setSize(source.size());
                 out.putArchiveEntry(entry);

@@ -37,6 +37,9 @@ final class ZipLayout {
     /** The directories, sorted so that each follows its parent. */
     final SortedSet<String> directories = new TreeSet<>();
 
+    /** The directories that have an entry of their own. */
+    final SortedMap<String, ZipArchiveEntry> listedDirectories = new TreeMap<>();
+
     private long bytes;
     private int textBytes;
 
@@ -94,6 +97,7 @@ final class ZipLayout {
         final String name = String.join("/", parts);
         if (written.endsWith("/")) {
             addDirectory(name);
+            listedDirectories.put(name, entry);
         } else if (entry.isUnixSymlink()) {
             try (InputStream in = zip.getInputStream(entry)) {
                 links.put(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -15,17 +16,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.TimeZone;
 import java.util.stream.IntStream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchiveTest {
+    private static final long TIME = 1_700_000_000;
+
     @TempDir private Path dir;
 
     private Path unpack(final Path zip) throws IOException {
@@ -174,7 +181,7 @@ class ArchiveTest {
             assertEquals(
                     BadCode.class,
                     assertThrows(BadCode.class, () -> Archive.of(sparse)).getClass());
-            file.setLength(Archive.MAX_BYTES + 1);
+            file.setLength(Archive.MAX_STORED_BYTES + 1);
             assertThrows(BadCode.TooLarge.class, () -> Archive.of(sparse));
             file.setLength(Archive.MAX_UNPACKED_BYTES + 1);
             assertThrows(BadCode.TooLarge.class, () -> new SourceTree(dir));
@@ -186,6 +193,136 @@ class ArchiveTest {
                                 .mapToObj(i -> i + "/d".repeat(50))
                                 .toArray(String[]::new));
         assertThrows(BadCode.TooLarge.class, () -> Archive.of(deep));
+    }
+
+    /** Writes a zip of uncompressed zeros, followed by empty files with a comment each. */
+    private Path large(final int files, final String comment) throws IOException {
+        final Path zip = dir.resolve("large.zip");
+        try (ZipOutputStream out =
+                new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip)))) {
+            out.setLevel(Deflater.NO_COMPRESSION);
+            out.putNextEntry(new ZipEntry("model"));
+            for (int i = 0; i < Archive.MAX_BYTES >> 20; i++) {
+                out.write(new byte[1 << 20]);
+            }
+            for (int i = 0; i < files; i++) {
+                // Ignored names are not counted when the zip is laid out.
+                final ZipEntry entry = new ZipEntry("__MACOSX/" + i);
+                entry.setComment(comment);
+                out.putNextEntry(entry);
+            }
+        }
+        return zip;
+    }
+
+    @Test
+    void shouldTakeAZipAboveLambdasLimitUnlessItsListWouldFillTheHeap() throws IOException {
+        assertEquals(Archive.MAX_BYTES, Archive.of(large(1, "")).unpackedBytes());
+        assertTrue(
+                assertThrows(
+                                BadCode.TooLarge.class,
+                                () -> Archive.of(large(900, "c".repeat(60_000))))
+                        .getMessage()
+                        .contains("50 MB in its list of files"));
+        assertTrue(
+                assertThrows(
+                                BadCode.TooLarge.class,
+                                () -> Archive.of(large(Archive.MAX_ENTRIES, "")))
+                        .getMessage()
+                        .contains("100000 files"));
+    }
+
+    private static byte[] bytecode(final int flags, final long sourceTime, final int sourceSize) {
+        return ByteBuffer.allocate(16)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(0)
+                .putInt(flags)
+                .putInt((int) sourceTime)
+                .putInt(sourceSize)
+                .array();
+    }
+
+    private static ZipEntry dated(final String name, final long seconds) {
+        final ZipEntry entry = new ZipEntry(name);
+        entry.setTimeLocal(LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC));
+        return entry;
+    }
+
+    private static long timeOf(final Path file) throws IOException {
+        return Files.getLastModifiedTime(file).toInstant().getEpochSecond();
+    }
+
+    @Test
+    void shouldKeepTheTimesOfAZipInAnyTimeZone() throws IOException {
+        final Path zip = dir.resolve("dated.zip");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+            out.putNextEntry(dated("lib/", TIME - 2));
+            out.putNextEntry(dated("lib/basic", TIME));
+            out.putNextEntry(
+                    new ZipEntry("exact")
+                            .setLastModifiedTime(FileTime.fromMillis((TIME + 1) * 1_000)));
+        }
+        final TimeZone zone = TimeZone.getDefault();
+        try {
+            TimeZone.setDefault(TimeZone.getTimeZone("Asia/Kathmandu"));
+            unpack(zip);
+        } finally {
+            TimeZone.setDefault(zone);
+        }
+
+        assertEquals(TIME - 2, timeOf(dir.resolve("out/lib")));
+        assertEquals(TIME, timeOf(dir.resolve("out/lib/basic")));
+        assertEquals(TIME + 1, timeOf(dir.resolve("out/exact")));
+        final Archive again = new SourceTree(dir.resolve("out/lib")).packWithTimes(zip);
+        Archive.unpack(again.file(), dir.resolve("again"), bytes -> {});
+        assertEquals(TIME, timeOf(dir.resolve("again/basic")));
+    }
+
+    /** Times are relative to the source's time in the zip. The source has one byte. */
+    @ParameterizedTest
+    @CsvSource({
+        "rounded down,        0,      1, 1,  0,      1",
+        "rounded up,          0,     -2, 1,  0,     -2",
+        "zipped in Kathmandu, 0, -20699, 1,  4, -20699",
+        "zipped in Denver,    0,  25200, 1,  0,  25200",
+        "another time,        0,    -60, 1,  0,      0",
+        "another day,         0, -86400, 1,  0,      0",
+        "another size,        0,      1, 2,  0,      0",
+        "edited since,        0,   -900, 1, -2,      0",
+        "checked by hash,     3,      1, 1,  0,      0"
+    })
+    void shouldRestoreASourcesTimeOnlyIfItsBytecodeIsCurrent(
+            final String why,
+            final int flags,
+            final long recorded,
+            final int size,
+            final long compiled,
+            final long expected)
+            throws IOException {
+        final Path zip = dir.resolve("python.zip");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+            out.putNextEntry(dated("lib/a.py", TIME));
+            out.write('1');
+            out.putNextEntry(dated("lib/__pycache__/a.cpython-312.pyc", TIME + compiled));
+            out.write(bytecode(flags, TIME + recorded, size));
+        }
+
+        assertEquals(expected, timeOf(unpack(zip).resolve("lib/a.py")) - TIME, why);
+    }
+
+    @Test
+    void shouldPackOnlyBytecodeThatIsCheckedByHashAndNoTimes() throws IOException {
+        final Path tree = tree("in", "a.py", "__pycache__/notes");
+        for (final int flags : List.of(0, 1, 3)) {
+            Files.write(
+                    tree.resolve("__pycache__/a.cpython-31" + flags + ".pyc"),
+                    bytecode(flags, TIME, 4));
+        }
+
+        final Archive archive = pack(tree);
+
+        assertEquals(List.of("__pycache__/a.cpython-313.pyc", "a.py"), archive.names());
+        assertTrue(timeOf(unpack(archive.file()).resolve("a.py")) >= timeOf(archive.file()));
     }
 
     @Test

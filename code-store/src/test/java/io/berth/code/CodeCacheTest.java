@@ -1,5 +1,6 @@
 package io.berth.code;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -13,6 +14,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,6 +162,56 @@ class CodeCacheTest implements CodeSource {
         cache.evictUnused();
         assertEquals(0, cache.bytes());
         assertEquals(List.of(), FileTrees.list(dir.resolve("cache")));
+    }
+
+    @Test
+    void shouldTakeOnlyBytecodeBesideSourcesFromACompiler() throws IOException {
+        cache = new CodeCache(dir.resolve("cache"), 1 << 20, this);
+        final Path outside = Files.createFile(dir.resolve("outside.py"));
+        final CodeCache.Code code =
+                acquire(
+                        deploy(
+                                "app",
+                                layer("a.py", "lib/b.py", "lib/__pycache__ -> ..", "alias -> .")));
+        final long before = cache.bytes();
+        final List<String> names =
+                List.of(
+                        "__pycache__/a.cpython-312.pyc",
+                        "a.py",
+                        "__pycache__/missing.cpython-312.pyc",
+                        "lib/__pycache__/b.cpython-312.pyc",
+                        "alias/__pycache__/a.cpython-311.pyc",
+                        "../../__pycache__/outside.cpython-312.pyc",
+                        dir + "/__pycache__/outside.cpython-312.pyc");
+        final List<Path> compiled = new ArrayList<>();
+        final CodeCache.Compiler hostile =
+                (sources, sink) -> {
+                    compiled.add(sources);
+                    names.forEach(name -> assertDoesNotThrow(() -> sink.add(name, new byte[3])));
+                    assertThrows(
+                            IOException.class, () -> sink.add(names.get(0), new byte[1 << 19]));
+                };
+
+        code.compileOnce("python", Runnable::run, hostile);
+        code.compileOnce("python", Runnable::run, hostile);
+
+        assertEquals(List.of(code.directory(), code.layers()), compiled);
+        assertEquals(
+                List.of(
+                        "__pycache__/a.cpython-312.pyc",
+                        "a.py",
+                        "alias@",
+                        "lib/__pycache__@",
+                        "lib/b.py"),
+                filesOf(code.layers()));
+        assertEquals("x", Files.readString(code.layers().resolve("a.py")));
+        assertFalse(Files.exists(outside.resolveSibling("__pycache__")));
+        assertEquals(before + 3 + 2 * ZipLayout.BLOCK, cache.bytes());
+        code.close();
+        cache.evictUnused();
+        code.compileOnce("another", Runnable::run, hostile);
+        assertEquals(2, compiled.size());
+        assertEquals(0, cache.bytes());
     }
 
     @Test

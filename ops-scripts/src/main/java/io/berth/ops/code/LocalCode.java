@@ -104,7 +104,7 @@ public final class LocalCode implements AutoCloseable {
                                 .filter(one -> one.toUri().getPath().endsWith('/' + folder))
                                 .findFirst()
                                 .orElseThrow();
-                archive = new SourceTree(inner).pack(zip);
+                archive = new SourceTree(inner).packWithTimes(zip);
                 notes.accept(
                         "all files of the zip are in "
                                 + PlainText.printable(folder)
