@@ -151,7 +151,7 @@ record OtherService(String name, ErrorFormat format) {
         final List<String> ids = AwsServices.idsOf(name);
         final String variable =
                 ids.isEmpty()
-                        ? "AWS_ENDPOINT_URL_ followed by the service ID"
+                        ? "AWS_ENDPOINT_URL_{SERVICE_ID}"
                         : ids.stream()
                                 .map(AwsServices::variableOf)
                                 .collect(

@@ -72,7 +72,7 @@ class OtherServiceTest {
                 "POST /bucket|Content-Type: multipart/form-data; boundary=a|S3|S3 ",
                 "GET /b/k|User-Agent: Boto3/1.26.27 Botocore/1.29.27|S3|S3 ",
                 "POST /|@sns & " + FORM + "|QUERY|SNS ",
-                "POST /|amz-sdk-invocation-id: 1 & " + FORM + "|QUERY| followed by the service ID",
+                "POST /|amz-sdk-invocation-id: 1 & " + FORM + "|QUERY|{SERVICE_ID}",
                 "GET /?Action=GetCallerIdentity|@sts|QUERY|STS ",
                 "GET /2013-04-01/hostedzone|@route53|QUERY|ROUTE_53 ",
                 "POST /|@ec2 & " + FORM + "|EC2|EC2 ",
@@ -81,7 +81,7 @@ class OtherServiceTest {
                 "POST /|X-Amz-Target: AWSCognitoIdentityService.GetId|JSON_1_1|COGNITO_IDENTITY ",
                 "GET /schedules/a|@scheduler|REST_JSON|SCHEDULER ",
                 "GET /2015-02-01/file-systems|@elasticfilesystem|REST_JSON|EFS ",
-                "GET /new|@not-invented-yet|REST_JSON| followed by the service ID",
+                "GET /new|@not-invented-yet|REST_JSON|{SERVICE_ID}",
                 "POST /|@kinesis & X-Amz-Target: K.Put & Content-Type: application/x-amz-cbor-1.1|CBOR_1_1|KINESIS ",
                 "POST /service/a/operation/b|@monitoring & smithy-protocol: rpc-v2-cbor|RPC_V2_CBOR|CLOUDWATCH "
             },
