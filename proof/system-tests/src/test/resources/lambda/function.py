@@ -24,6 +24,8 @@ def handler(event: Any, context: Any) -> Any:
         return context.client_context.custom
     if "call" in event:
         return call(event["call"])
+    if "depth" in event:
+        return recurse(event["depth"], context.function_name)
     if "foo" in event:
         return {"event": event, "context": describe(context)}
     return event.get("return", event)
@@ -41,6 +43,21 @@ def call(function: str) -> Any:
     path = f"/2015-03-31/functions/{function}/invocations"
     with urlopen(os.environ["AWS_ENDPOINT_URL"] + path, b'{"return": "inner"}') as body:
         return json.load(body)
+
+
+def recurse(depth: int, function: str) -> Any:
+    from urllib.error import HTTPError
+    from urllib.request import Request, urlopen
+
+    if depth == 18:
+        return "not stopped"
+    url = f"{os.environ['AWS_ENDPOINT_URL']}/2015-03-31/functions/{function}/invocations"
+    trace = {"X-Amzn-Trace-Id": os.environ["_X_AMZN_TRACE_ID"]}
+    try:
+        with urlopen(Request(url, json.dumps({"depth": depth + 1}).encode(), trace)) as body:
+            return json.load(body)
+    except HTTPError as error:
+        return f"{error.headers['x-amzn-ErrorType']} after {depth}"
 
 
 if os.environ.get("AT_START") == "exit":

@@ -161,6 +161,10 @@ class ExamplesTest {
         assertHas(berth("functions describe shop/hello").out(), url + " (needs an access key)");
         berth("functions url shop/hello --delete");
         assertHas(result("functions describe shop/hello"), "URLsnone");
+
+        assertHas(berth("functions recursion shop/hello").out(), "are stopped");
+        berth("functions recursion shop/hello Allow");
+        assertHas(berth("functions recursion shop/hello").out(), "are allowed");
     }
 
     @Test

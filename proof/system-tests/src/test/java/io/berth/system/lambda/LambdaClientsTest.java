@@ -16,6 +16,7 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.http.Json;
+import io.berth.logs.LogQuery;
 import io.berth.ops.cluster.PropertiesFile;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.front.AwsProgram;
@@ -25,6 +26,9 @@ import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +38,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -289,6 +294,60 @@ class LambdaClientsTest {
     @Test
     void shouldBeReachedByFunctions() {
         assertEquals("\"inner\"", invoke("echo", "{'call': 'echo:1'}").payload().asUtf8String());
+    }
+
+    @Tag("long")
+    @Test
+    void shouldStopARecursiveLoopUntilItIsAllowed() {
+        create("loop");
+        final Supplier<String> loop = () -> invoke("loop", "{'depth': 1}").payload().asUtf8String();
+        final Supplier<String> setting =
+                () ->
+                        sdk.getFunctionRecursionConfig(of -> of.functionName("loop"))
+                                .recursiveLoopAsString();
+        final Consumer<String> set =
+                value ->
+                        cell.sdk(cell.url(OPEN))
+                                .putFunctionRecursionConfig(
+                                        of -> of.functionName("loop").recursiveLoop(value));
+
+        assertEquals("Terminate", setting.get());
+        assertEquals("\"RecursiveInvocationException after 16\"", loop.get());
+        cell.await(
+                "the reason in its log", () -> logOf("loop").contains("stopped a recursive loop"));
+        assertEquals("ValidationException", refusal(() -> set.accept("Sometimes")));
+        set.accept("Allow");
+        assertEquals("Allow", setting.get());
+        assertEquals("\"not stopped\"", loop.get());
+        sdk.deleteFunction(function -> function.functionName("loop"));
+    }
+
+    private static String logOf(final String function) {
+        final LogQuery query = new LogQuery("default", function, "", 0, Map.of(), 100);
+        final HttpRequest request =
+                HttpRequest.newBuilder(URI.create(cell.url(OPEN) + "/page/logs"))
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(query)))
+                        .build();
+        return HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body();
+    }
+
+    @Tag("long")
+    @Test
+    void shouldTellTheClientsOfOtherServicesWhatToSet() throws Exception {
+        assumeBoto3();
+        assertEquals(
+                """
+                400 after 0 retries
+                EndpointNotConfigured AWS_ENDPOINT_URL_S3 after 0 retries
+                EndpointNotConfigured AWS_ENDPOINT_URL_STS after 0 retries
+                EndpointNotConfigured AWS_ENDPOINT_URL_EC2 after 0 retries
+                EndpointNotConfigured AWS_ENDPOINT_URL_CLOUDWATCH_LOGS after 0 retries
+                EndpointNotConfigured AWS_ENDPOINT_URL_EFS after 0 retries
+                """,
+                run(PYTHON, "other_services.py"));
     }
 
     @Tag("long")

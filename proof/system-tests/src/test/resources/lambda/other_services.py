@@ -1,0 +1,24 @@
+"""Prints what boto3 reports when the requests of other services reach a front end."""
+
+import os
+import re
+
+import boto3
+from botocore.exceptions import ClientError
+
+for service, operation, arguments in [
+    ("s3", "head_object", {"Bucket": "bucket", "Key": "key"}),
+    ("s3", "put_object", {"Bucket": "bucket", "Key": "key", "Body": bytes(8 << 20)}),
+    ("sts", "get_caller_identity", {}),
+    ("ec2", "describe_regions", {}),
+    ("logs", "describe_log_groups", {}),
+    ("efs", "describe_file_systems", {}),
+]:
+    client = boto3.client(service, endpoint_url=os.environ["AWS_ENDPOINT_URL"])
+    try:
+        getattr(client, operation)(**arguments)
+    except ClientError as refusal:
+        error = refusal.response["Error"]
+        retries = refusal.response["ResponseMetadata"]["RetryAttempts"]
+        variables = re.findall(r"AWS_ENDPOINT_URL_\w+", error["Message"])
+        print(error["Code"], *variables, f"after {retries} retries")
