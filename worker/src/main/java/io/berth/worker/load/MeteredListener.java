@@ -43,6 +43,22 @@ record MeteredListener(LoadMeter meter, SandboxListener listener) implements San
     }
 
     @Override
+    public void onSandboxEnding(final long sandboxId) {
+        listener.onSandboxEnding(sandboxId);
+    }
+
+    @Override
+    public void onRunAnswered(
+            final long nowNs,
+            final long sandboxId,
+            final int sandboxSlot,
+            final long token,
+            final boolean returned,
+            final byte[] result) {
+        listener.onRunAnswered(nowNs, sandboxId, sandboxSlot, token, returned, result);
+    }
+
+    @Override
     public void onRunEnded(
             final long nowNs,
             final long sandboxId,

@@ -78,7 +78,19 @@ final class ResultIntake {
         return rest;
     }
 
+    /** Responds to the caller of a run that keeps its slot, unless the run was interrupted. */
+    void onAnswer(
+            final long nowNs,
+            final RunSlot slot,
+            final long token,
+            final boolean returned,
+            final byte[] last) {
+        if (runs(slot, token) && slot.cause == RunSlot.Cause.NONE) {
+            supervisor.answered(nowNs, slot, returned, onLast(slot, token, returned, last));
+        }
+    }
+
     private static boolean runs(final RunSlot slot, final long token) {
-        return slot != null && token != 0 && slot.runningToken == token;
+        return slot != null && token != 0 && slot.runningToken == token && slot.outcome == null;
     }
 }

@@ -1,6 +1,7 @@
 package io.berth.worker.protocol;
 
 import io.berth.schemas.payload.RefuseReason;
+import io.berth.schemas.payload.RunEnd;
 
 /** A concurrency slot of a sandbox, which holds at most one run (rule 29). */
 final class RunSlot extends Timed {
@@ -46,6 +47,9 @@ final class RunSlot extends Timed {
 
     /** Whether the caller already has an outcome although the run is still active. */
     boolean answered;
+
+    /** The function's own outcome while only its extensions are still working; otherwise null. */
+    RunEnd outcome;
 
     RunSlot(final Sandbox sandbox, final int index) {
         this.sandbox = sandbox;

@@ -9,6 +9,9 @@ public interface SandboxListener {
     /** The sandbox could not be started and holds nothing. */
     void onSandboxStartFailed(long nowNs, long sandboxId);
 
+    /** The sandbox is shutting down and can take no further run. Its stop is reported later. */
+    default void onSandboxEnding(final long sandboxId) {}
+
     /** The sandbox has stopped and released everything, whether or not a stop was requested. */
     void onSandboxStopped(long nowNs, long sandboxId);
 
@@ -36,6 +39,18 @@ public interface SandboxListener {
             final int sandboxSlot,
             final long token,
             final byte[] part) {}
+
+    /**
+     * A run has its outcome, but keeps its slot because the sandbox's extensions are still working.
+     * The parameters are those of {@link #onRunEnded}, which follows and whose outcome is ignored.
+     */
+    default void onRunAnswered(
+            final long nowNs,
+            final long sandboxId,
+            final int sandboxSlot,
+            final long token,
+            final boolean returned,
+            final byte[] result) {}
 
     /**
      * A run has finished completely.

@@ -18,6 +18,9 @@ import java.nio.charset.StandardCharsets;
 final class SandboxSupervisor {
     private static final long KILLED_PROCESS_GRACE_NS = 60_000_000_000L;
 
+    /** The time that a process's extensions have to shut down, before its stop can be stuck. */
+    private static final long SHUTDOWN_NS = 2_000_000_000L;
+
     private final Registration registration;
     private final SandboxRuntime runtime;
     private final EventSender events;
@@ -146,7 +149,8 @@ final class SandboxSupervisor {
 
     void cancel(final long nowNs, final long sandboxId, final int sandboxSlot, final long token) {
         final RunSlot slot = table.slot(sandboxId, sandboxSlot);
-        if (slot != null && slot.runningToken == token && token != 0) {
+        // A caller that has its outcome can only give up its booking, not the extensions' work.
+        if (slot != null && slot.runningToken == token && token != 0 && slot.outcome == null) {
             registration.tokenSeen(token);
             interrupt(nowNs, slot, RunSlot.Cause.CANCEL);
         } else {
@@ -204,6 +208,22 @@ final class SandboxSupervisor {
         return refusal == null;
     }
 
+    /** Sends the function's outcome. The run keeps its slot and its timeout until it ends. */
+    void answered(
+            final long nowNs, final RunSlot slot, final boolean returned, final byte[] result) {
+        slot.outcome = endOf(slot.cause, returned);
+        respond(nowNs, slot, slot.outcome, result);
+        slot.cause =
+                RunSlot.Cause.NONE; // the timeout applies after a result that is too large, too
+    }
+
+    private void respond(
+            final long nowNs, final RunSlot slot, final RunEnd end, final byte[] result) {
+        final byte[] body = bodyOf(slot, result);
+        registration.observer.onEnded(slot.runningToken, slot.runNumber(), end, body);
+        results.put(nowNs, slot, end, body);
+    }
+
     void runEnded(
             final long nowNs,
             final long sandboxId,
@@ -226,15 +246,14 @@ final class SandboxSupervisor {
     private void end(
             final long nowNs, final RunSlot slot, final boolean returned, final byte[] result) {
         load.ended(nowNs, slot);
-        final RunEnd end = endOf(slot.cause, returned);
+        final RunEnd end = slot.outcome == null ? endOf(slot.cause, returned) : slot.outcome;
         if (slot.answered) {
             registration.observer.onEnded(
                     slot.runningToken, slot.runNumber(), end, bodyOf(slot, KeptResult.EMPTY));
-        } else {
-            final byte[] body = bodyOf(slot, result);
-            registration.observer.onEnded(slot.runningToken, slot.runNumber(), end, body);
-            results.put(nowNs, slot, end, body);
+        } else if (slot.outcome == null) {
+            respond(nowNs, slot, end, result);
         }
+        slot.outcome = null;
         final boolean isBooked = slot.isRunBooked();
         if (!isBooked) {
             event(
@@ -281,7 +300,9 @@ final class SandboxSupervisor {
     private void giveUp(final long nowNs, final RunSlot slot) {
         final RunEnd told = endOf(slot.cause, false);
         final byte[] body = bodyOf(slot, KeptResult.EMPTY);
-        registration.observer.onGivenUp(slot.runningToken, slot.runNumber(), told, body);
+        if (slot.outcome == null) {
+            registration.observer.onGivenUp(slot.runningToken, slot.runNumber(), told, body);
+        }
         answerEarly(nowNs, slot, told, body);
         deadlines.clear(slot);
         if (!slot.sandbox.spent) {
@@ -293,7 +314,7 @@ final class SandboxSupervisor {
 
     private void answerEarly(
             final long nowNs, final RunSlot slot, final RunEnd told, final byte[] body) {
-        if (!slot.answered) {
+        if (!slot.answered && slot.outcome == null) {
             results.put(nowNs, slot, told, body);
             slot.answered = true;
         }
@@ -353,7 +374,8 @@ final class SandboxSupervisor {
 
     private void handStopOver(final long nowNs, final Sandbox sandbox) {
         sandbox.stopHandedOver = true;
-        deadlines.set(sandbox, nowNs + registration.settings.stuckAfterNs());
+        final long shutdownNs = sandbox.isProcess ? SHUTDOWN_NS : 0;
+        deadlines.set(sandbox, nowNs + shutdownNs + registration.settings.stuckAfterNs());
         runtime.stopSandbox(sandbox.id);
     }
 
@@ -383,6 +405,15 @@ final class SandboxSupervisor {
         load.removed(sandbox);
         registration.counts.startsFailed++;
         event(WorkerEventKind.START_FAILED, sandboxId, 0, 0, nowNs - sandbox.commandedNs);
+    }
+
+    /** Refuses further runs in a sandbox that is shutting down, so that they are placed again. */
+    void ending(final long sandboxId) {
+        final Sandbox sandbox = table.find(sandboxId);
+        if (sandbox != null) {
+            sandbox.spent = true;
+            endBookings(sandbox);
+        }
     }
 
     /** Removes a sandbox that has stopped, on request or not, and ends its runs. */
@@ -451,7 +482,9 @@ final class SandboxSupervisor {
         final boolean wasStuck = slot.sandbox.isStuck();
         final RunEnd told = endOf(slot.cause, false);
         final byte[] body = bodyOf(slot, KeptResult.EMPTY);
-        registration.observer.onStuck(slot.runningToken, slot.runNumber(), told, body);
+        if (slot.outcome == null) {
+            registration.observer.onStuck(slot.runningToken, slot.runNumber(), told, body);
+        }
         // Respond now, as the run may never end. The slot stays held until it does.
         answerEarly(nowNs, slot, told, body);
         slot.stuck = true;

@@ -314,6 +314,22 @@ public final class WorkerProtocol implements SandboxListener {
     }
 
     @Override
+    public void onSandboxEnding(final long sandboxId) {
+        supervisor.ending(sandboxId);
+    }
+
+    @Override
+    public void onRunAnswered(
+            final long nowNs,
+            final long sandboxId,
+            final int sandboxSlot,
+            final long token,
+            final boolean returned,
+            final byte[] result) {
+        intake.onAnswer(nowNs, table.slot(sandboxId, sandboxSlot), token, returned, result);
+    }
+
+    @Override
     public void onRunEnded(
             final long nowNs,
             final long sandboxId,

@@ -81,6 +81,20 @@ public final class NoticeQueue {
                 });
     }
 
+    /** Reports that a sandbox is shutting down and can take no further run. */
+    public void ending(final long sandboxId) {
+        add(
+                new Notice() {
+                    @Override
+                    void deliver(
+                            final long nowNs,
+                            final SandboxListener listener,
+                            final LongConsumer gone) {
+                        listener.onSandboxEnding(sandboxId);
+                    }
+                });
+    }
+
     public void stopped(final long sandboxId) {
         stopped(sandboxId, List.of());
     }
@@ -97,6 +111,20 @@ public final class NoticeQueue {
                         lastRuns.forEach(run -> run.deliver(nowNs, listener, gone));
                         gone.accept(sandboxId);
                         listener.onSandboxStopped(nowNs, sandboxId);
+                    }
+                });
+    }
+
+    /** Reports the outcome of a run that finishes later. Must be called after {@link Run#end}. */
+    public void runAnswered(final Run run) {
+        add(
+                new Notice() {
+                    @Override
+                    void deliver(
+                            final long nowNs,
+                            final SandboxListener listener,
+                            final LongConsumer gone) {
+                        run.answer(nowNs, listener);
                     }
                 });
     }

@@ -85,7 +85,8 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
         return attributes;
     }
 
-    long elapsedNs() {
+    /** Returns the time since the run began. */
+    public long elapsedNs() {
         return System.nanoTime() - begunNs;
     }
 
@@ -151,11 +152,20 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
 
     @Override
     void deliver(final long nowNs, final SandboxListener listener, final LongConsumer gone) {
+        listener.onRunEnded(nowNs, sandboxId, slot, token, returned, takeResult(listener));
+    }
+
+    void answer(final long nowNs, final SandboxListener listener) {
+        listener.onRunAnswered(nowNs, sandboxId, slot, token, returned, takeResult(listener));
+    }
+
+    /** Passes on the attributes, which must precede the result. */
+    private byte[] takeResult(final SandboxListener listener) {
         if (resultAttributes != ResultAttributes.NONE) {
             listener.onResultAttributes(sandboxId, slot, token, resultAttributes);
         }
         final byte[] body = result;
         result = null; // an idle sandbox keeps no result
-        listener.onRunEnded(nowNs, sandboxId, slot, token, returned, body);
+        return body;
     }
 }
