@@ -26,7 +26,8 @@ final class Firewall {
     /**
      * The rule template. A worker does not know the addresses of clients and other workers, so the
      * rules block Berth's default ports everywhere, and also Aeron's SETUP frame (length 40,
-     * version 0), which starts every stream.
+     * version 0), which starts every stream. The router's own address never reaches the uplink,
+     * where a connection to a guest that has just ended would otherwise go.
      */
     private static final String RULES =
             """
@@ -41,28 +42,29 @@ final class Firewall {
               }
               chain untracked_out {
                 type filter hook output priority raw
-                ip saddr %1$s tcp sport %2$s notrack
+                ip saddr %1$s oifname "%2$s" drop
+                ip saddr %1$s notrack
               }
               chain forward {
                 type filter hook forward priority filter; policy drop
-                iifname "%3$s" ct state established,related accept
-                iifname "%3$s" drop
-                oifname != "%3$s" goto refuse
+                iifname "%2$s" ct state established,related accept
+                iifname "%2$s" drop
+                oifname != "%2$s" goto refuse
                 ct state invalid drop
-            %4$s
+            %3$s
                 meta l4proto { tcp, udp } th dport 53 accept
                 ip daddr { 0.0.0.0/8, 127.0.0.0/8, 169.254.0.0/16, 224.0.0.0/3 } goto refuse
                 ip6 daddr { ::/80, fd00::/64, fd00:ec2::/32, fe80::/10, ff00::/8 } goto refuse
-                ip daddr { %6$s } goto refuse
-                ip6 daddr { %7$s } goto refuse
+                ip daddr { %5$s } goto refuse
+                ip6 daddr { %6$s } goto refuse
                 meta l4proto { tcp, udp } th dport { 20110-20114, 20210-20211 } goto refuse
                 meta l4proto udp @th,64,40 0x2800000000 @th,112,16 0x0500 goto refuse
-            %5$s
+            %4$s
                 accept
               }
               chain leave {
                 type nat hook postrouting priority srcnat
-                oifname "%3$s" masquerade
+                oifname "%2$s" masquerade
               }
             }
             """;
@@ -83,7 +85,6 @@ final class Firewall {
         }
         return RULES.formatted(
                 Family.IPV4.router,
-                Router.RUNTIME_API_PORT,
                 Uplink.DEVICE,
                 lines(open, "accept"),
                 lines(closed(settings, ofHost), "goto refuse"),

@@ -1,5 +1,7 @@
 package io.berth.isolation;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,6 +22,28 @@ public interface Guest {
 
     /** Forcibly kills all the guest's processes, including frozen ones. */
     void kill();
+
+    /**
+     * Sends SIGTERM to the guest's command, the runtime. A frozen one gets it when it is thawed.
+     */
+    void terminateRuntime();
+
+    /** Kills the runtime and its descendants, but not the extensions. */
+    void killRuntime();
+
+    /** Returns the guest's extensions, or null if its spec has none. */
+    GuestExtensions extensions();
+
+    /** Returns whether the guest has a network of its own, so that a port in it is the guest's. */
+    boolean hasOwnPorts();
+
+    /**
+     * Connects to a port of this guest's {@code sandbox.localdomain}, and never to anything else.
+     * Fails unless the guest {@link #hasOwnPorts} and is running.
+     *
+     * @return the channel on the launcher's event loop. It closes if the guest refuses it later.
+     */
+    CompletableFuture<Channel> connect(int port, ChannelHandler handler);
 
     /** Suspends the guest until {@link #thaw}. Does nothing if the host cannot freeze. */
     void freeze();

@@ -1,12 +1,16 @@
 package io.berth.isolation;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,6 +32,12 @@ final class HostGuest implements Guest {
     private static final long KILL_INTERVAL_MS = 10;
     private static final int KILLS_FROM_INSIDE = 1_000;
 
+    private static final Comparator<ProcessHandle> BY_AGE =
+            Comparator.comparing(
+                            (ProcessHandle child) ->
+                                    child.info().startInstant().orElse(Instant.MAX))
+                    .thenComparingLong(ProcessHandle::pid);
+
     private final HostLauncher.Parts parts;
     private final long serial;
     private final Path directory;
@@ -40,6 +50,7 @@ final class HostGuest implements Guest {
     private Network.Port port;
     private OutputPipe pipe;
     private Process process;
+    private ExtensionPipe extensions;
     private volatile Consumer<Channel> connections = Channel::close;
     private GuestCpu cpu;
     private volatile boolean frozen;
@@ -64,7 +75,7 @@ final class HostGuest implements Guest {
                             parts.tmp()
                                             .prepareDuring(
                                                     port.script() + limits.joinScript(), directory)
-                                    + "printf '\\0' >&2; exec 2>&1; read -r _; . "
+                                    + "printf '\\0' >&2; read -r _; . "
                                     + Programs.quote(directory.resolve("start")),
                             pipe == null ? Redirect.PIPE : Redirect.to(pipe.file()));
             cpu = new GuestCpu(parts.ledger(), process.pid());
@@ -87,23 +98,35 @@ final class HostGuest implements Guest {
         try {
             entry =
                     EntryScript.of(
-                            spec.command(),
+                            spec,
                             environment(spec),
                             parts.codePath(spec.code()),
                             parts.confinement().hasNamespaces() && !limits.countsTasks());
             parts.tmp().assign(this, spec, directory, process.pid());
             Files.writeString(
                     directory.resolve("start"),
-                    limits.assign(spec, process.pid())
+                    (spec.extensions().isEmpty() ? "exec 2>&1\n" : "")
+                            + limits.assign(spec, process.pid())
                             + parts.confinement().startScript(spec, serial, directory));
             limits.limitMemory(spec.memoryBytes());
             cpu.start(limits.cpuCounter(ProcFiles.PROC));
+            if (spec.extensions().isEmpty()) {
+                process.getErrorStream().close();
+            }
         } catch (final IOException | RuntimeException failed) {
             discard();
             throw failed;
         }
         connections = accepted;
-        Programs.send(process, "\n" + entry);
+        if (spec.extensions().isEmpty()) {
+            Programs.send(process, "\n" + entry);
+        } else {
+            // Lets extensions that run as another user open /dev/stdout.
+            ProcFiles.PROC.resolve(process.pid() + "/fd/2").toFile().setWritable(true, false);
+            extensions = new ExtensionPipe(process, spec.extensions().size(), this::endOf);
+            threads.execute(extensions::pump);
+            Programs.write(process, "\n" + entry);
+        }
         threads.execute(this::supervise);
     }
 
@@ -122,11 +145,7 @@ final class HostGuest implements Guest {
     }
 
     private void accept(final Channel channel) {
-        channels.add(channel);
-        channel.closeFuture().addListener(closed -> channels.remove(channel));
-        if (channels.size() > MAX_CONNECTIONS) {
-            channel.close();
-        } else {
+        if (own(channel).isOpen()) {
             connections.accept(channel);
         }
     }
@@ -139,20 +158,24 @@ final class HostGuest implements Guest {
         PidFile.in(directory).process().ifPresent(ProcessHandle::destroyForcibly);
         peakMemoryBytes();
         cpu.finish();
-        final int status = process.exitValue();
-        if (status != 0 && limits.ranOutOfMemory()) {
-            release(new GuestEnd(GuestEnd.Cause.OUT_OF_MEMORY, GuestEnd.SIGKILL));
-        } else if (killed
-                && GuestEnd.ofStatus(status)
-                        .equals(new GuestEnd(GuestEnd.Cause.SIGNALLED, GuestEnd.SIGKILL))) {
-            release(new GuestEnd(GuestEnd.Cause.KILLED, GuestEnd.SIGKILL));
-        } else {
-            release(GuestEnd.ofStatus(status));
-        }
+        final GuestEnd why = endOf(process.exitValue());
+        release(
+                killed && why.equals(new GuestEnd(GuestEnd.Cause.SIGNALLED, GuestEnd.SIGKILL))
+                        ? new GuestEnd(GuestEnd.Cause.KILLED, GuestEnd.SIGKILL)
+                        : why);
+    }
+
+    private GuestEnd endOf(final int status) {
+        return status != 0 && limits.ranOutOfMemory()
+                ? new GuestEnd(GuestEnd.Cause.OUT_OF_MEMORY, GuestEnd.SIGKILL)
+                : GuestEnd.ofStatus(status);
     }
 
     /** Kills the sandbox's first process, which may not exist yet, until its launcher exits. */
     private void killUntilGone() {
+        if (extensions != null) {
+            extensions.stopWaiting();
+        }
         // On cgroups v1, a frozen process does not die.
         setFrozen(false);
         // Without a cgroup, the CPU time of processes killed with their namespace is lost.
@@ -195,6 +218,9 @@ final class HostGuest implements Guest {
             if (pipe != null) {
                 pipe.seal();
             }
+            if (extensions != null) {
+                extensions.seal();
+            }
             end.complete(why);
         }
     }
@@ -234,6 +260,61 @@ final class HostGuest implements Guest {
         if (beginEnding()) {
             threads.execute(this::killUntilGone);
         }
+    }
+
+    @Override
+    public void terminateRuntime() {
+        withRuntime(ProcessHandle::destroy);
+    }
+
+    @Override
+    public void killRuntime() {
+        withRuntime(
+                runtime -> {
+                    final List<ProcessHandle> descendants = runtime.descendants().toList();
+                    runtime.destroyForcibly();
+                    descendants.forEach(ProcessHandle::destroyForcibly);
+                });
+    }
+
+    /** Finds the oldest child of the sandbox's shell on another thread, as that scans /proc. */
+    private synchronized void withRuntime(final Consumer<ProcessHandle> action) {
+        if (!ending && (extensions == null || !extensions.runtimeExit().isDone())) {
+            threads.execute(
+                    () ->
+                            PidFile.in(directory)
+                                    .unchecked()
+                                    .flatMap(shell -> shell.children().min(BY_AGE))
+                                    .ifPresent(action));
+        }
+    }
+
+    @Override
+    public GuestExtensions extensions() {
+        return extensions;
+    }
+
+    @Override
+    public boolean hasOwnPorts() {
+        return port.dialer() != null;
+    }
+
+    @Override
+    public CompletableFuture<Channel> connect(final int number, final ChannelHandler handler) {
+        if (ending || !hasOwnPorts()) {
+            return CompletableFuture.failedFuture(new IOException("the sandbox has no ports"));
+        }
+        return port.dialer().connect(number, handler).thenApply(this::own);
+    }
+
+    /** Closes the channel with the guest, whose address a later guest may get. */
+    private Channel own(final Channel channel) {
+        channels.add(channel);
+        channel.closeFuture().addListener(closed -> channels.remove(channel));
+        if (ending || channels.size() > MAX_CONNECTIONS) {
+            channel.close();
+        }
+        return channel;
     }
 
     @Override

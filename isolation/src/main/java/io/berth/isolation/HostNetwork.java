@@ -28,7 +28,8 @@ record HostNetwork(EventLoop loop) implements Network {
                                         connections)
                                 .bind(LOOPBACK, 0));
         final int port = ((InetSocketAddress) listener.localAddress()).getPort();
-        return new Port(List.of(), "", LOOPBACK + ":" + port, listener::isOpen, listener::close);
+        return new Port(
+                List.of(), "", LOOPBACK + ":" + port, listener::isOpen, listener::close, null);
     }
 
     @Override

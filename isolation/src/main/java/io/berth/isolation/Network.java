@@ -4,6 +4,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -11,6 +12,7 @@ import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -27,13 +29,20 @@ interface Network extends AutoCloseable {
      * @param runtimeApi the Runtime API's host and port, as seen by the guest.
      * @param isUp whether the Runtime API still listens at that address.
      * @param detach stops accepting the guest's connections.
+     * @param dialer connects to the guest's ports, or is null if the guest has no ports of its own.
      */
     record Port(
             List<String> wrapper,
             String script,
             String runtimeApi,
             BooleanSupplier isUp,
-            Runnable detach) {}
+            Runnable detach,
+            Dialer dialer) {}
+
+    /** Connects to the ports of one guest; see {@link Guest#connect}. */
+    interface Dialer {
+        CompletableFuture<Channel> connect(int port, ChannelHandler handler);
+    }
 
     Port attach(long serial, Consumer<Channel> connections) throws IOException;
 

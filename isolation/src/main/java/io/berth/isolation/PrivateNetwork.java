@@ -85,7 +85,9 @@ final class PrivateNetwork implements Network {
                         outside),
                 Family.IPV4.router + ":" + Router.RUNTIME_API_PORT,
                 current::isAlive,
-                () -> guests.remove(address));
+                () -> guests.remove(address),
+                (port, handler) ->
+                        current.dialer().connect(new InetSocketAddress(address, port), handler));
     }
 
     private static String neighbour(final String address, final String mac, final String device) {

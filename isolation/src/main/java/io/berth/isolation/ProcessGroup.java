@@ -7,7 +7,7 @@ import java.util.List;
 /** Runs a guest in a plain process group, created by job control since macOS has no setsid(1). */
 final class ProcessGroup implements Confinement {
     private static final String SUPERVISOR =
-            "exec 2>/dev/null; set -m; /bin/sh -s <&0 & set +m; echo $! >\"$0\"; wait $!; status=$?; kill -s KILL -- -$!; exit $status";
+            "exec 3>&2 2>/dev/null; set -m; /bin/sh -s <&0 2>&3 3>&- & set +m; echo $! >\"$0\"; wait $!; status=$?; kill -s KILL -- -$!; exit $status";
 
     private final String bash;
 

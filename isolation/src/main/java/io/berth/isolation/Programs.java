@@ -86,7 +86,20 @@ final class Programs {
         }
     }
 
-    /** Starts a script, and waits until it signals readiness with a NUL on standard error. */
+    /** Writes the input to a process and leaves its standard input open. */
+    static void write(final Process process, final String input) {
+        try {
+            process.getOutputStream().write(input.getBytes(UTF_8));
+            process.getOutputStream().flush();
+        } catch (final IOException ignored) {
+            // The process has exited; its status and output give the reason.
+        }
+    }
+
+    /**
+     * Starts a script, and waits until it signals readiness with a NUL on standard error, which
+     * stays open.
+     */
     static Process startUntilReady(
             final List<String> wrapper, final String script, final Redirect output)
             throws IOException {
@@ -95,22 +108,24 @@ final class Programs {
                         .redirectErrorStream(false)
                         .redirectOutput(output)
                         .start();
+        awaitReady(process, process.getErrorStream());
+        return process;
+    }
+
+    /** Reads a process's output up to a NUL. Kills the process if none comes. */
+    static void awaitReady(final Process process, final InputStream output) throws IOException {
         final CompletableFuture<Process> watch = new CompletableFuture<>();
         watch.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(late -> process.destroyForcibly());
         try {
             final ByteArrayOutputStream said = new ByteArrayOutputStream();
-            for (int next = process.getErrorStream().read();
-                    next != 0;
-                    next = process.getErrorStream().read()) {
+            for (int next = output.read(); next != 0; next = output.read()) {
                 if (next < 0) {
                     process.destroyForcibly();
                     throw new IOException(oneLine(said.toString(UTF_8)));
                 }
                 said.write(next);
             }
-            process.getErrorStream().close();
-            return process;
         } finally {
             watch.complete(process);
         }

@@ -23,6 +23,7 @@ final class Router implements AutoCloseable {
     private final String nsenter = Programs.require("nsenter", "util-linux");
     private final String ip = Programs.require("ip", "iproute2");
     private final Process holder;
+    private final GuestDialer dialer;
     private List<Family> families = List.of(Family.IPV4);
     private Protection protection;
     private Channel listener;
@@ -54,10 +55,11 @@ final class Router implements AutoCloseable {
                     "user namespaces are not allowed (" + refused.getMessage() + ")", refused);
         }
         // Reach the directory through /proc, since a Unix socket's path must be short.
-        try (ListenerHandover handover =
-                new ListenerHandover(enter(), Path.of("/proc/" + pid(), "cwd/handover"))) {
+        final Path mailbox = Path.of("/proc/" + pid(), "cwd/handover");
+        dialer = new GuestDialer(enter(), mailbox, loop);
+        try (SocketHandover handover = new SocketHandover(enter(), mailbox)) {
             connect(settings, directory);
-            final int socket = handover.receive();
+            final int socket = handover.listener();
             listener =
                     Network.listening(
                             Network.server(
@@ -158,6 +160,10 @@ final class Router implements AutoCloseable {
         return List.of(nsenter, "--target", Long.toString(pid()), "--net");
     }
 
+    GuestDialer dialer() {
+        return dialer;
+    }
+
     long pid() {
         return holder.pid();
     }
@@ -180,6 +186,7 @@ final class Router implements AutoCloseable {
 
     @Override
     public void close() {
+        dialer.close();
         if (listener != null) {
             listener.close().awaitUninterruptibly();
         }

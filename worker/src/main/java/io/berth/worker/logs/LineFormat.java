@@ -23,6 +23,11 @@ public final class LineFormat {
     private String time = ProcessLog.time(Instant.EPOCH);
     private long timeMs;
 
+    /** Returns whether a line has room for a byte. A long line is cut between two characters. */
+    static boolean fits(final int length, final byte next) {
+        return length < MAX_TEXT_BYTES - (Tail.continuesCharacter(next) ? 0 : 3);
+    }
+
     String time(final long nowMs) {
         if (nowMs != timeMs) {
             timeMs = nowMs;

@@ -102,7 +102,9 @@ public final class SandboxLog implements AutoCloseable {
     /** Takes up to one line. @return where the rest begins. */
     private int take(final byte[] bytes, final int from, final int end, final LoggedCall owner) {
         int at = from;
-        while (at < end && bytes[at] != '\n' && fits(lineLength + at - from, bytes[at])) {
+        while (at < end
+                && bytes[at] != '\n'
+                && LineFormat.fits(lineLength + at - from, bytes[at])) {
             at++;
         }
         line.putBytes(lineLength, bytes, from, at - from);
@@ -112,11 +114,6 @@ public final class SandboxLog implements AutoCloseable {
         }
         append(owner == null ? printer() : owner);
         return bytes[at] == '\n' ? at + 1 : at;
-    }
-
-    /** A long line is cut between two characters. */
-    private static boolean fits(final int length, final byte next) {
-        return length < LineFormat.MAX_TEXT_BYTES - (Tail.continuesCharacter(next) ? 0 : 3);
     }
 
     private void finishLine() {

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.berth.isolation.GuestEnd;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import io.berth.wire.StartProblemText;
+import io.berth.worker.logs.JsonObject;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +22,8 @@ import java.util.Map;
 record FunctionError(String type, String message, byte[] body) {
     /** A longer body is replaced by one that holds only the start of the error message. */
     static final int MAX_BYTES = PayloadLimits.INLINE;
+
+    static final String TIMED_OUT = "Sandbox.Timedout";
 
     private static final int MOST_CHARS = 4_096;
 
@@ -54,7 +56,7 @@ record FunctionError(String type, String message, byte[] body) {
 
     static String quoted(final String text) {
         final String cut = text.length() <= MOST_CHARS ? text : text.substring(0, MOST_CHARS) + "…";
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(cut)) + '"';
+        return JsonObject.quoted(cut);
     }
 
     /**
@@ -95,31 +97,32 @@ record FunctionError(String type, String message, byte[] body) {
 
     static FunctionError timedOut(final long timeoutNs) {
         return of(
-                "Sandbox.Timedout",
+                TIMED_OUT,
                 String.format(Locale.ROOT, "Task timed out after %.2f seconds", timeoutNs / 1e9));
     }
 
     static FunctionError ended(final GuestEnd end, final int memoryMb) {
-        final String exited = "Runtime exited with error: ";
+        return of(
+                end.cause() == GuestEnd.Cause.OUT_OF_MEMORY
+                        ? "Runtime.OutOfMemory"
+                        : "Runtime.ExitError",
+                end.equals(new GuestEnd(GuestEnd.Cause.EXITED, 0))
+                        ? "Runtime exited without providing a reason"
+                        : "Runtime exited with error: " + describe(end, memoryMb));
+    }
+
+    /** Returns how a process ended, in Lambda's words. */
+    static String describe(final GuestEnd end, final int memoryMb) {
         return switch (end.cause()) {
-            case EXITED ->
-                    of(
-                            "Runtime.ExitError",
-                            end.number() == 0
-                                    ? "Runtime exited without providing a reason"
-                                    : exited + "exit status " + end.number());
+            case EXITED -> "exit status " + end.number();
             case SIGNALLED, KILLED ->
-                    of(
-                            "Runtime.ExitError",
-                            exited
-                                    + "signal: "
-                                    + SIGNALS.getOrDefault(
-                                            end.number(), Integer.toString(end.number())));
-            case OUT_OF_MEMORY ->
-                    of(
-                            "Runtime.OutOfMemory",
-                            exited + "signal: killed (out of memory: it has " + memoryMb + " MB)");
+                    "signal: " + SIGNALS.getOrDefault(end.number(), Integer.toString(end.number()));
+            case OUT_OF_MEMORY -> "signal: killed (out of memory: it has " + memoryMb + " MB)";
         };
+    }
+
+    boolean isTimeout() {
+        return type.equals(TIMED_OUT);
     }
 
     /** Returns this error with the request id prefixed to its message. */

@@ -2,53 +2,154 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.code.LogSettings;
+import io.berth.isolation.Guest;
+import io.berth.worker.extension.Telemetry;
+import io.berth.worker.logs.LineFilter;
+import io.berth.worker.logs.LogLevel;
 import io.berth.worker.sandbox.RunLog;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
- * Copies a sandbox process's output to the function's log. No thread blocks on the pipe: the event
- * loop polls it periodically and after each run, so that output is attributed to the right run.
+ * Copies a sandbox's output to the function's log and to telemetry. No thread blocks on a pipe: the
+ * event loop polls periodically and after each run, so that output is attributed to the right run.
  */
 final class GuestOutput {
+    private static final byte[] NOTHING = {};
     private static final int PIPE_BYTES = 64 << 10;
     private static final int START_BYTES = 4 << 10;
     private static final long FLOOD_PAUSE_MS = 5;
     private static final long LONGEST_PAUSE_MS = 50;
 
-    private final InputStream pipe;
+    /** Lines that explain no failure: stack frames, closing brackets and Node's version. */
+    private static final Pattern NOISE = Pattern.compile("\\s.*|\\p{Punct}*|Node\\.js v[\\d.]+");
+
     private final RunLog log;
+    private final LogLevel lowest;
+    private final Source runtime;
+    private final Source extensions;
+    private Telemetry telemetry;
     private long pauseMs = LONGEST_PAUSE_MS / 2;
 
-    /** The tail of the output during initialisation; null once the first run has taken it. */
-    private byte[] ofStart = {};
+    /** The tail of the logged output during initialisation; null once it has been taken. */
+    private ByteArrayOutputStream ofStart = new ByteArrayOutputStream();
 
-    GuestOutput(final InputStream pipe, final RunLog log) {
-        this.pipe = pipe;
+    /** One pipe. Its output is split into lines only if something needs them. */
+    private final class Source {
+        private final InputStream pipe;
+        private final String type;
+        private LineFilter lines;
+
+        /** The unfiltered tail during initialisation. */
+        private byte[] last = NOTHING;
+
+        Source(final InputStream pipe, final String type) {
+            this.pipe = pipe;
+            this.type = type;
+        }
+
+        void splitLines() {
+            if (lines == null) {
+                lines = new LineFilter(lowest, this::takeLine);
+            }
+        }
+
+        void drain() {
+            try {
+                final int count = Math.min(pipe.available(), PIPE_BYTES);
+                if (count > 0) {
+                    take(pipe.readNBytes(count));
+                }
+            } catch (final IOException ignored) {
+                // The process has exited, and its exit is reported separately.
+            }
+        }
+
+        private void take(final byte[] bytes) {
+            // Poll faster only if the pipe is filling up, since a full pipe blocks the function.
+            if (bytes.length > PIPE_BYTES / 4) {
+                pauseMs = lines == null ? 1 : FLOOD_PAUSE_MS;
+            }
+            if (ofStart != null) {
+                last = tailOf(last, bytes);
+            }
+            if (lines == null) {
+                write(bytes, bytes.length);
+            } else {
+                lines.write(bytes);
+            }
+        }
+
+        private void takeLine(final byte[] line, final int length) {
+            write(line, length);
+            if (telemetry != null) {
+                telemetry.publishLine(type, line, length - 1);
+            }
+        }
+    }
+
+    GuestOutput(final Guest guest, final RunLog log, final LogSettings logging) {
         this.log = log;
+        lowest = logging.isJson() ? LogLevel.named(logging.applicationLevel()) : LogLevel.TRACE;
+        runtime = new Source(guest.output(), "function");
+        extensions =
+                guest.extensions() == null
+                        ? null
+                        : new Source(guest.extensions().output(), "extension");
+        if (lowest != LogLevel.TRACE) {
+            runtime.splitLines();
+        }
+        if (extensions != null) {
+            extensions.splitLines();
+        }
+    }
+
+    /** Sends all further lines to subscribers too. */
+    void sendTo(final Telemetry subscribers) {
+        telemetry = subscribers;
+        runtime.splitLines();
     }
 
     /** Reads the available output without blocking. */
     void drain() {
-        try {
-            final int count = Math.min(pipe.available(), PIPE_BYTES);
-            // Poll faster only if the pipe is filling up, since a full pipe blocks the function.
-            pauseMs = count > PIPE_BYTES / 4 ? 1 : Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
-            if (count > 0) {
-                take(pipe.readNBytes(count));
-            }
-        } catch (final IOException ignored) {
-            // The process has exited, and its exit is reported separately.
+        pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        if (extensions != null) {
+            extensions.drain();
+        }
+        runtime.drain();
+    }
+
+    /** Reads the available output, and ends the runtime's last line. */
+    void drainRuntime() {
+        drain();
+        if (runtime.lines != null) {
+            runtime.lines.flush();
         }
     }
 
-    private void take(final byte[] bytes) {
-        if (!log.write(bytes, bytes.length)) {
-            pauseMs = Math.max(pauseMs, FLOOD_PAUSE_MS);
+    /** Reads the output of a sandbox that has ended. */
+    void drainAll() {
+        drainRuntime();
+        if (extensions != null) {
+            extensions.drain();
+            extensions.lines.flush();
         }
-        if (ofStart != null) {
-            ofStart = tailOf(ofStart, bytes);
+    }
+
+    private void write(final byte[] bytes, final int count) {
+        if (!log.write(bytes, count)) {
+            pauseMs = Math.max(pauseMs, FLOOD_PAUSE_MS);
+        } else if (ofStart != null) {
+            ofStart.write(bytes, 0, count);
+            if (ofStart.size() > 2 * START_BYTES) {
+                final byte[] kept = tailOf(ofStart.toByteArray(), NOTHING);
+                ofStart.reset();
+                ofStart.writeBytes(kept);
+            }
         }
     }
 
@@ -57,18 +158,22 @@ final class GuestOutput {
         return pauseMs;
     }
 
-    /** Returns the initialisation output on the first call, and null afterwards. */
+    /** Returns the initialisation output; may be called only once. */
     byte[] takeOutputOfStart() {
-        final byte[] taken = ofStart;
+        final byte[] taken = tailOf(ofStart.toByteArray(), NOTHING);
         ofStart = null;
         return taken;
     }
 
-    /** Returns the last output line outside a stack trace, to explain a failed start. */
-    String lastWords() {
-        return new String(ofStart, UTF_8)
+    /**
+     * Returns the last meaningful line of the initialisation, to explain a failed start.
+     *
+     * @param isOfExtension whether an extension failed, rather than the runtime.
+     */
+    String lastWords(final boolean isOfExtension) {
+        return new String((isOfExtension && extensions != null ? extensions : runtime).last, UTF_8)
                 .lines()
-                .filter(line -> !line.isEmpty() && !Character.isWhitespace(line.charAt(0)))
+                .filter(NOISE.asMatchPredicate().negate())
                 .reduce((before, line) -> line)
                 .map(line -> "; it printed: " + line)
                 .orElse("");

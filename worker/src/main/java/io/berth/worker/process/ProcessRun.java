@@ -1,6 +1,8 @@
 package io.berth.worker.process;
 
+import io.berth.worker.logs.JsonObject;
 import io.berth.worker.sandbox.Run;
+import io.berth.worker.sandbox.SandboxSpec;
 
 /** The state of one run in a sandbox process. Used only on the event loop. */
 final class ProcessRun {
@@ -12,7 +14,8 @@ final class ProcessRun {
         POSTING,
         /** The result has arrived; the following request to {@code /next} completes the run. */
         ANSWERED,
-        OVER
+        /** The run has its outcome. It keeps its slot while extensions are working on it. */
+        CONCLUDED
     }
 
     final Run run;
@@ -20,6 +23,16 @@ final class ProcessRun {
     long answeredNs;
     String contentType = "";
     byte[] result;
+    long resultBytes;
+
+    /** The duration of the initialisation if this is the sandbox's first run; otherwise 0. */
+    long initNs;
+
+    /** True until the extensions that got this run's INVOKE event have asked for their next. */
+    boolean isWithExtensions;
+
+    /** True once the run's end in a sandbox that shuts down has been published. */
+    boolean isAborted;
 
     /** The run's error, or null if it has not failed. */
     FunctionError error;
@@ -30,7 +43,21 @@ final class ProcessRun {
     /** Why the run was interrupted, or null if it was not. */
     FunctionError interruption;
 
+    private String traceId;
+
     ProcessRun(final Run run) {
         this.run = run;
+    }
+
+    /** Returns the trace ID, which is the same for the runtime, extensions and telemetry. */
+    String traceId(final SandboxSpec spec) {
+        if (traceId == null) {
+            traceId = RuntimeAnswers.traceId(spec, run);
+        }
+        return traceId;
+    }
+
+    JsonObject tracing(final SandboxSpec spec) {
+        return new JsonObject().put("type", "X-Amzn-Trace-Id").put("value", traceId(spec));
     }
 }

@@ -1,12 +1,12 @@
 package io.berth.worker.process;
 
 import io.berth.code.CodeCache;
-import io.berth.code.FunctionRuntime;
 import io.berth.isolation.CpuTime;
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
 import io.berth.isolation.GuestSpec;
 import io.berth.isolation.Launcher;
+import io.berth.worker.extension.Extensions;
 import io.berth.worker.load.Metered;
 import io.berth.worker.runtime.Launch;
 import io.berth.worker.runtime.NoEntryPoint;
@@ -56,7 +56,17 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                     host.runtimes().prepare(spec, code, launcher, line -> log.note(null, line));
             final GuestSpec program = launch.guest();
             spec = launch.spec();
-            if (open(launcher.eventLoop(), code.manifest().runtime() == FunctionRuntime.HANDLER)) {
+            if (program.extensions().size() > Extensions.MAX_COUNT) {
+                fail(
+                        StartProblem.of(
+                                spec,
+                                true,
+                                "Extension.TooManyExtensions: /opt/extensions has "
+                                        + program.extensions().size()
+                                        + " files, but a function may have "
+                                        + Extensions.MAX_COUNT
+                                        + " extensions"));
+            } else if (open(host.resources(), FunctionTraits.of(code.manifest(), program))) {
                 guest =
                         launcher.launch(
                                 program,
@@ -67,12 +77,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                 guest.end().thenRun(code::close);
 
                 code = null;
-                loop.execute(
-                        () ->
-                                session.launched(
-                                        guest,
-                                        host.freezer(),
-                                        end -> hostFault(end, host.check())));
+                loop.execute(() -> session.launched(guest, end -> hostFault(end, host.check())));
             }
         } catch (final NoEntryPoint problem) {
             fail(StartProblem.of(spec, true, problem.getMessage()));
@@ -106,10 +111,13 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                 : check.afterSilentGuest();
     }
 
-    private synchronized boolean open(final EventLoop eventLoop, final boolean isHandler) {
+    private synchronized boolean open(
+            final SessionResources shared, final FunctionTraits function) {
         if (!isStopped) {
-            loop = eventLoop;
-            session = new RuntimeSession(spec, isHandler, notices, log, loop);
+            loop = shared.loop();
+            session =
+                    new RuntimeSession(
+                            spec, function, notices, log, shared, System.nanoTime() - begunNs);
         }
         return !isStopped;
     }
@@ -159,7 +167,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
 
     private void tellIfSlow() {
         final long tookNs = System.nanoTime() - begunNs;
-        if (step != null && tookNs > RuntimeSession.SLOW_START_NS) {
+        if (step != null && tookNs > StartReport.SLOW_NS) {
             final String text =
                     "Sandbox.Timedout: after "
                             + Math.round(tookNs / 1e9)

@@ -5,6 +5,7 @@ import io.berth.code.CodeSource;
 import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherCpu;
 import io.berth.isolation.Launchers;
+import io.berth.worker.extension.Telemetry;
 import io.berth.worker.load.ProcessHost;
 import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.ActiveSandbox;
@@ -51,6 +52,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                     });
 
     private final Semaphore longHeads = new Semaphore(LONG_HEADS);
+    private final Semaphore telemetryBytes = new Semaphore(Telemetry.POOL_BYTES);
     private final ExecutorService pool =
             Executors.newCachedThreadPool(
                     work -> {
@@ -139,8 +141,8 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return runtimes;
     }
 
-    Executor freezer() {
-        return freezer;
+    SessionResources resources() throws IOException {
+        return new SessionResources(launcher().eventLoop(), freezer, telemetryBytes);
     }
 
     HostCheck check() {

@@ -55,7 +55,7 @@ final class ResultUpload {
     void add(final ByteBuf content) {
         length += content.readableBytes();
         isTooLarge |= !isStream && length > PayloadLimits.WHOLE;
-        if (isTooLarge || run.state == ProcessRun.State.OVER) {
+        if (isTooLarge || run.state == ProcessRun.State.CONCLUDED) {
             return;
         }
         final byte[] bytes = ByteBufUtil.getBytes(content);
@@ -92,6 +92,7 @@ final class ResultUpload {
             return FunctionError.posted(type.isEmpty() ? null : type, decoded(body));
         }
         run.result = held.toByteArray();
+        run.resultBytes = length;
         return isTooLarge ? FunctionError.tooLarge() : null;
     }
 

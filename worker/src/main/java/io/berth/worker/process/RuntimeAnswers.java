@@ -9,7 +9,6 @@ import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.HexFormat;
-import java.util.UUID;
 
 /** Builds Runtime API responses. Header names use Lambda's exact case, as scripts grep them. */
 final class RuntimeAnswers {
@@ -18,11 +17,14 @@ final class RuntimeAnswers {
 
     private static final int USUAL_HEAD = 384;
 
+    static final String ACCOUNT = "000000000000";
+
     private static final String ARN =
-            "arn:aws:lambda:" + Runtimes.REGION + ":000000000000:function:";
+            "arn:aws:lambda:" + Runtimes.REGION + ":" + ACCOUNT + ":function:";
 
     static final RuntimeAnswer OK = json(HttpResponseStatus.OK, STATUS_OK);
     static final RuntimeAnswer ACCEPTED = json(HttpResponseStatus.ACCEPTED, STATUS_OK);
+    static final RuntimeAnswer SUBSCRIBED = json(HttpResponseStatus.OK, "\"OK\"".getBytes(UTF_8));
     static final RuntimeAnswer CONTINUE =
             RuntimeAnswer.of(new StringBuilder("HTTP/1.1 100 Continue\r\n"), new byte[0]);
 
@@ -42,23 +44,23 @@ final class RuntimeAnswers {
      * @param length the length of the payload in either case.
      */
     static RuntimeAnswer event(
-            final SandboxSpec spec, final Run run, final byte[] payload, final int length) {
+            final SandboxSpec spec,
+            final ProcessRun event,
+            final byte[] payload,
+            final int length) {
+        final Run run = event.run;
         final CallAttributes given = run.attributes();
         final StringBuilder lines =
                 jsonHead("200 OK", length)
                         .append("Lambda-Runtime-Aws-Request-Id: ")
                         .append(run.requestId())
                         .append("\r\nLambda-Runtime-Deadline-Ms: ")
-                        .append(System.currentTimeMillis() + run.remainingNs() / 1_000_000)
+                        .append(deadlineMs(run))
                         .append("\r\nLambda-Runtime-Invoked-Function-Arn: ")
-                        .append(
-                                ascii(
-                                        given.invokedArn().isBlank()
-                                                ? ARN + spec.name()
-                                                : given.invokedArn()))
+                        .append(ascii(invokedArn(spec, run)))
                         .append("\r\nBerth-Invocation-Id: ")
                         .append(run.invocationId());
-        lines.append("\r\nLambda-Runtime-Trace-Id: ").append(traceId(spec, run));
+        lines.append("\r\nLambda-Runtime-Trace-Id: ").append(event.traceId(spec));
         if (!given.clientContext().isEmpty()) {
             lines.append("\r\nLambda-Runtime-Client-Context: ")
                     .append(ascii(given.clientContext()));
@@ -72,15 +74,23 @@ final class RuntimeAnswers {
         return given.isBlank() ? TraceHeader.start(spec.name()) : ascii(given);
     }
 
-    static RuntimeAnswer extensionRegistered(final SandboxSpec spec) {
-        final byte[] body =
-                "{\"functionName\":%s,\"functionVersion\":\"%s\",\"handler\":\"\"}"
-                        .formatted(FunctionError.quoted(spec.bareName()), spec.qualifier())
-                        .getBytes(UTF_8);
+    static long deadlineMs(final Run run) {
+        return System.currentTimeMillis() + run.remainingNs() / 1_000_000;
+    }
+
+    static String invokedArn(final SandboxSpec spec, final Run run) {
+        final String given = run.attributes().invokedArn();
+        return given.isBlank() ? ARN + spec.name() : given;
+    }
+
+    /** Returns a response of the Extensions API, each of which has one identifying header. */
+    static RuntimeAnswer toExtension(final String header, final String id, final String json) {
+        final byte[] body = json.getBytes(UTF_8);
         return RuntimeAnswer.of(
                 jsonHead("200 OK", body.length)
-                        .append("Lambda-Extension-Identifier: ")
-                        .append(new UUID(spec.functionId(), spec.id()))
+                        .append(header)
+                        .append(": ")
+                        .append(id)
                         .append("\r\n"),
                 body);
     }

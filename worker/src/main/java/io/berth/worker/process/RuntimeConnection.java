@@ -1,6 +1,8 @@
 package io.berth.worker.process;
 
 import io.berth.wire.PayloadLimits;
+import io.berth.worker.extension.Extensions;
+import io.berth.worker.extension.Refusal;
 import io.berth.worker.protocol.PayloadLoan;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -21,10 +23,11 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 
 /** One connection from a sandbox to the Runtime API. Routes requests and limits resource use. */
-final class RuntimeConnection extends ChannelInboundHandlerAdapter {
+final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Extensions.Poll {
     static final AsciiString ERROR_TYPE = AsciiString.cached("lambda-runtime-function-error-type");
 
     static final String INVOCATION = "/2018-06-01/runtime/invocation/";
@@ -47,7 +50,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     private boolean keepsAlive;
     private boolean isFlushScheduled;
 
-    /** True if an extension is waiting here for an event. Berth never sends one. */
+    /** True if an extension is waiting here for an event. */
     private boolean isExtension;
 
     // state of the request being read
@@ -74,12 +77,23 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+        channel.config().setAutoRead(session.isLaunched());
         final HttpDecoderConfig limits =
                 new HttpDecoderConfig()
                         .setMaxHeaderSize(LONGEST_HEAD)
                         .setMaxChunkSize(PayloadLimits.INLINE);
         channel.pipeline()
                 .addLast(connection.new HeadMeter(), new RuntimeDecoder(limits), connection);
+    }
+
+    /** Serves a connection that arrived before the launcher had returned. */
+    void startReading() {
+        channel.config().setAutoRead(true);
+    }
+
+    /** Returns whether the runtime is waiting for a call here. */
+    boolean isOfRuntime() {
+        return answers.awaitsEvent();
     }
 
     /** Sends a run's event in response to the oldest request to {@code /next}. */
@@ -99,7 +113,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     }
 
     private RuntimeAnswer event(final ProcessRun run, final byte[] payload, final int length) {
-        return lastIfDue(RuntimeAnswers.event(session.spec(), run.run, payload, length));
+        return lastIfDue(RuntimeAnswers.event(session.spec(), run, payload, length));
     }
 
     /** Batches the events of one event loop iteration into one write if there are several slots. */
@@ -118,7 +132,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void onLost(final ProcessRun run, final Throwable cause) {
-        session.cut(run, "Runtime.Unknown", "Runtime did not take the event: " + cause);
+        session.runs().cut(run, "Runtime.Unknown", "Runtime did not take the event: " + cause);
         close();
     }
 
@@ -130,7 +144,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message) {
         undecodedBytes = 0;
-        if (!channel.isActive() || session.isEnding()) {
+        if (!channel.isActive() || session.isKilled()) {
             // Stop reading but don't close, or the exiting runtime would log a spurious error.
             channel.config().setAutoRead(false);
             ReferenceCountUtil.release(message);
@@ -152,17 +166,19 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void take(final RuntimeDecoder.Result result) {
-        final ProcessRun run = session.find(result.requestId());
+        final ProcessRun run = session.runs().find(result.requestId());
         final RuntimeAnswer refusal = answerWithoutReading(run, true);
         if (refusal == null) {
             run.contentType = RuntimeDecoder.JSON;
             run.result = result.body();
-            session.answered(run, null);
+            run.resultBytes = run.result.length;
+            session.runs().answered(run, null);
         }
         answer(refusal == null ? RuntimeAnswers.ACCEPTED : refusal);
     }
 
-    private void next() {
+    /** Takes the runtime's request for its next call. */
+    void next() {
         answers.reserve();
         session.next(this);
     }
@@ -210,7 +226,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
                 && path.startsWith(INVOCATION)
                 && slash >= INVOCATION.length()
                 && (isResult || path.endsWith("/error"))) {
-            beginPost(session.find(path.substring(INVOCATION.length(), slash)), isResult);
+            beginPost(session.runs().find(path.substring(INVOCATION.length(), slash)), isResult);
         }
         if (HttpUtil.is100ContinueExpected(head)) {
             answers.add(RuntimeAnswers.CONTINUE);
@@ -257,7 +273,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
         if (decided != null) {
             answer(decided);
         } else if (posting != null) {
-            session.answered(posting, upload == null ? postedError() : upload.end(trailers));
+            session.runs().answered(posting, upload == null ? postedError() : upload.end(trailers));
             answer(
                     upload != null && upload.isTooLarge()
                             ? RuntimeAnswers.refusal(
@@ -265,10 +281,13 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
                                     "RequestEntityTooLarge",
                                     FunctionError.tooLarge().message())
                             : RuntimeAnswers.ACCEPTED);
-        } else if (request.method().equals(HttpMethod.GET) && request.uri().equals(NEXT)) {
-            next();
         } else {
-            serveRare(request.method() + " " + request.uri());
+            final RuntimeAnswer answer =
+                    RuntimeRoutes.serve(
+                            new RuntimeRoutes.Request(session, this, request, body.toByteArray()));
+            if (answer != null) {
+                answer(answer);
+            }
         }
         request = null;
         decided = null;
@@ -277,25 +296,24 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
         body = null;
     }
 
-    /** Extensions may register but get no events. Go's client registers one for shutdown notice. */
-    private void serveRare(final String route) {
-        switch (route) {
-            case "POST /2018-06-01/runtime/init/error", "POST /2020-01-01/extension/init/error" ->
-                    answer(
-                            session.initFailed(postedError())
-                                    ? RuntimeAnswers.ACCEPTED
-                                    : RuntimeAnswers.outOfOrder("the runtime has started already"));
-            case "POST /2020-01-01/extension/register" ->
-                    answer(RuntimeAnswers.extensionRegistered(session.spec()));
-            case "GET /2020-01-01/extension/event/next" -> isExtension = true;
-            case "POST /2020-01-01/extension/exit/error" -> answer(RuntimeAnswers.ACCEPTED);
-            case "GET /2018-06-01/ping", "PUT /2022-07-01/telemetry", "PUT /2020-08-15/logs" ->
-                    answer(RuntimeAnswers.OK);
-            default ->
-                    answer(
-                            RuntimeAnswers.refusal(
-                                    HttpResponseStatus.NOT_FOUND, "NotFound", "no route " + route));
+    /** Takes an extension's request for its next event. */
+    void nextEvent(final String extensionId) throws Refusal {
+        isExtension = true;
+        try {
+            session.extensions().next(extensionId, this);
+        } catch (final Refusal refusal) {
+            isExtension = false;
+            throw refusal;
         }
+    }
+
+    @Override
+    public void sendEvent(final String json) {
+        isExtension = false;
+        answer(
+                RuntimeAnswers.toExtension(
+                        "Lambda-Extension-Event-Identifier", UUID.randomUUID().toString(), json));
+        answers.flush();
     }
 
     private FunctionError postedError() {
@@ -326,12 +344,13 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter {
             longHeads.release();
         }
         if (upload != null && upload.isTooLarge()) {
-            session.answered(posting, FunctionError.tooLarge());
+            session.runs().answered(posting, FunctionError.tooLarge());
         } else if (posting != null) {
-            session.cut(
-                    posting,
-                    "Runtime.TruncatedResponse",
-                    "Runtime did not send its response to the end");
+            session.runs()
+                    .cut(
+                            posting,
+                            "Runtime.TruncatedResponse",
+                            "Runtime did not send its response to the end");
         }
     }
 

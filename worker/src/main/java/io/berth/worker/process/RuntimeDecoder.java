@@ -77,7 +77,7 @@ final class RuntimeDecoder extends HttpRequestDecoder {
 
     private Result readResult(final ByteBuf input) {
         int idEnd = BEFORE_ID.length;
-        while (idEnd < windowLength && RuntimeSession.isIdCharacter(window[idEnd])) {
+        while (idEnd < windowLength && SessionRuns.isIdCharacter(window[idEnd])) {
             idEnd++;
         }
         if (!has(idEnd, BEFORE_LENGTH)) {

@@ -2,468 +2,514 @@ package io.berth.worker.process;
 
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
-import io.berth.worker.process.ProcessRun.State;
-import io.berth.worker.protocol.PayloadLoan;
+import io.berth.isolation.GuestExtensions;
+import io.berth.worker.extension.Extensions;
+import io.berth.worker.extension.Shutdown;
+import io.berth.worker.extension.Shutdown.Reason;
+import io.berth.worker.extension.Telemetry;
+import io.berth.worker.logs.PlatformEvent;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.berth.worker.sandbox.StartProblem;
 import io.netty.channel.EventLoop;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/**
- * Manages one sandbox process from launch to exit: assigns runs to its requests to {@code /next}
- * and decides when each run is complete. Used only on the event loop.
- */
-final class RuntimeSession {
+/** Takes one sandbox through its states, from launch to exit. Used only on the event loop. */
+final class RuntimeSession implements Extensions.Host {
     private static final long MS = 1_000_000L;
 
     /** Idle time before freezing, so that calls in quick succession don't pay for a thaw. */
     private static final long FREEZE_AFTER_NS = 1_000 * MS;
 
-    /** How long a result waits for a runtime that keeps working after it has responded. */
-    private static final long RESULT_GRACE_NS = 20 * MS;
-
-    /** How long an error is held while the runtime may log it or exit, so no new call hits that. */
-    private static final long ERROR_GRACE_NS = 1_000 * MS;
+    /** How much longer a sandbox stays unfrozen while its telemetry is not delivered. */
+    private static final long TELEMETRY_GRACE_NS = 2_000 * MS;
 
     /** Time allowed for a handler's {@code close()}; well below the timeout for a stuck stop. */
     private static final long CLOSE_GRACE_MS = 500;
 
-    /** A sandbox that is stopped during its start is reported as slow only after this time. */
-    static final long SLOW_START_NS = 2_000 * MS;
-
-    /** Tolerance for detecting a timeout: the protocol reads the clock just before the run. */
-    private static final long CLOCK_MARGIN_NS = 50 * MS;
-
     private static final int SPARE_CONNECTIONS = 16;
+    private static final int CONNECTIONS_PER_EXTENSION = 4;
 
     /** Limits connections and requests between two calls, as all sandboxes share the event loop. */
     private static final int MAX_REQUESTS = 2_000;
 
     /** The misleading error of dash and bash when a file exists but its interpreter does not. */
     private static final Pattern NO_INTERPRETER =
-            Pattern.compile("/bootstrap: (cannot execute: required file )?not found$");
+            Pattern.compile(
+                    "/(bootstrap|extensions/[^/:]+): (cannot execute: required file )?not found$");
+
+    /** The states in their order. Only READY and FROZEN alternate, and any may be skipped. */
+    private enum State {
+        /** The launcher has not returned yet, though the guest may already connect. */
+        LAUNCHING,
+        /** The runtime or an extension has not yet asked for its first event. */
+        INITIALISING,
+        READY,
+        FROZEN,
+        /** The runtime and the extensions have time to exit. */
+        SHUTTING_DOWN,
+        KILLED,
+        GONE
+    }
 
     private final SandboxSpec spec;
-    private final boolean isHandler;
+    private final FunctionTraits function;
     private final NoticeQueue notices;
     private final RunLog log;
+    private final SessionResources shared;
     private final EventLoop loop;
-    private final Map<String, ProcessRun> runs = new LinkedHashMap<>();
-    private final Deque<ProcessRun> queued = new ArrayDeque<>();
-    private final Deque<ProcessRun> answered = new ArrayDeque<>();
-    private final Deque<RuntimeConnection> waiting = new ArrayDeque<>();
+    private final StartReport start;
     private final List<RuntimeConnection> connections = new ArrayList<>();
+    private State state = State.LAUNCHING;
     private Guest guest;
-    private Executor freezer;
     private Function<GuestEnd, CompletableFuture<String>> hostFault;
     private GuestOutput output;
-    private byte[] outputOfStart;
-    private long idleSinceNs;
+    private PlatformLog platform;
+    private SessionRuns runs;
     private int requests;
-    private boolean isReady;
-    private boolean isFrozen;
-    private boolean isStopping;
-    private boolean isEnding;
-    private boolean isGone;
 
-    /** The error for which the process is being killed, or null. */
+    // These stay null in a sandbox that has no extensions.
+    private Extensions extensions;
+    private Telemetry telemetry;
+    private Shutdown shutdown;
+
+    /** The failure for which the sandbox is ending, or null. */
     private FunctionError fault;
 
     /**
-     * @param isHandler whether the function is a Berth {@code FunctionHandler}, which receives
-     *     empty payloads unchanged and gets time to close.
+     * @param preparedNs the time since the start command.
      */
     RuntimeSession(
             final SandboxSpec spec,
-            final boolean isHandler,
+            final FunctionTraits function,
             final NoticeQueue notices,
             final RunLog log,
-            final EventLoop loop) {
+            final SessionResources shared,
+            final long preparedNs) {
         this.spec = spec;
-        this.isHandler = isHandler;
+        this.function = function;
         this.notices = notices;
         this.log = log;
-        this.loop = loop;
-        idleSinceNs = loop.ticker().nanoTime();
+        this.shared = shared;
+        loop = shared.loop();
+        start = new StartReport(spec, notices, log, loop, preparedNs);
     }
 
     SandboxSpec spec() {
         return spec;
     }
 
+    FunctionTraits function() {
+        return function;
+    }
+
     NoticeQueue notices() {
         return notices;
     }
 
-    // ---- events from the launcher; a connection may arrive before launched() is called
+    SessionRuns runs() {
+        return runs;
+    }
+
+    boolean isLaunched() {
+        return guest != null;
+    }
+
+    boolean isReady() {
+        return state == State.READY;
+    }
+
+    /** Returns whether the sandbox's requests are no longer served. */
+    boolean isKilled() {
+        return state.compareTo(State.KILLED) >= 0;
+    }
+
+    private boolean isEnding() {
+        return state.compareTo(State.SHUTTING_DOWN) >= 0;
+    }
+
+    // ---- initialisation
 
     /**
-     * @param newFreezer runs freezes and thaws in order; they can block on a kernel lock.
      * @param newHostFault called after a failed start; returns the host fault behind it, or null.
      */
     void launched(
             final Guest launched,
-            final Executor newFreezer,
             final Function<GuestEnd, CompletableFuture<String>> newHostFault) {
         guest = launched;
-        freezer = newFreezer;
         hostFault = newHostFault;
-        output = new GuestOutput(guest.output(), log);
+        output = new GuestOutput(guest, log, function.logging());
+        platform = new PlatformLog(spec, function, log, guest);
+        runs = new SessionRuns(this, log, loop, guest, output, platform);
+        if (guest.extensions() != null) {
+            watch(guest.extensions());
+        }
         guest.end().thenAcceptAsync(this::ended, loop);
-        if (isEnding) {
+        if (state == State.LAUNCHING) {
+            state = State.INITIALISING;
+            List.copyOf(connections).forEach(RuntimeConnection::startReading);
+        } else {
             guest.kill();
         }
-        becomeReady();
         tick();
     }
 
+    private void watch(final GuestExtensions programs) {
+        final Extensions watched = extensions();
+        programs.runtimeExit().thenAcceptAsync(this::runtimeExited, loop);
+        for (int i = 0; i < function.extensions().size(); i++) {
+            final int index = i;
+            programs.exit(index)
+                    .thenAcceptAsync(
+                            end ->
+                                    watched.exited(
+                                            index,
+                                            end,
+                                            FunctionError.describe(end, spec.memoryMb())),
+                            loop);
+        }
+    }
+
+    /** Returns the sandbox's extensions, which are set up at their first use. */
+    Extensions extensions() {
+        if (extensions == null) {
+            telemetry =
+                    new Telemetry(
+                            guest,
+                            loop,
+                            shared.telemetryBytes(),
+                            function.logging().isJson(),
+                            platform::write);
+            extensions =
+                    new Extensions(
+                            function.extensions(), function.isLegacy(), guest, telemetry, this);
+            if (state.compareTo(State.INITIALISING) <= 0) {
+                platform.sendTo(telemetry);
+                output.sendTo(telemetry);
+            } else {
+                extensions.closeRegistration();
+                telemetry.endBacklog();
+            }
+        }
+        return extensions;
+    }
+
     void notLaunched(final StartProblem problem) {
-        isGone = true;
-        failStart(problem);
+        state = State.GONE;
+        start.failed(problem);
+    }
+
+    @Override
+    public void onExtensionReady() {
+        becomeReady();
     }
 
     private void becomeReady() {
-        if (!isReady && !isEnding && guest != null && !waiting.isEmpty()) {
-            isReady = true;
-            idleSinceNs = loop.ticker().nanoTime();
-            output.drain();
-            outputOfStart = output.takeOutputOfStart();
-            log.started();
-            notices.started(spec.id());
+        if (state != State.INITIALISING || !runs.isRuntimeWaiting()) {
+            return;
         }
+        output.drainRuntime();
+        platform.runtimeInitialised(null);
+        if (extensions != null) {
+            extensions.closeRegistration();
+            if (!extensions.initialising().isEmpty()) {
+                return;
+            }
+            extensions.initialised();
+        }
+        state = State.READY;
+        platform.initialised(null);
+        if (telemetry != null) {
+            telemetry.endBacklog();
+        }
+        log.started();
+        start.started();
+        runs.open(extensions);
     }
 
+    /** Returns the error of a start that took too long, which names what it waited for. */
+    private FunctionError startTimedOut() {
+        output.drain();
+        final List<String> late = extensions == null ? List.of() : extensions.initialising();
+        final String what =
+                late.isEmpty()
+                        ? "it had not asked for a call "
+                        : "extension "
+                                + String.join(", ", late)
+                                + " had not registered under its file name and asked for an event ";
+        return FunctionError.of(
+                FunctionError.TIMED_OUT,
+                what
+                        + Math.round(start.elapsedNs() / 1e9)
+                        + " s after its start"
+                        + output.lastWords(!late.isEmpty()));
+    }
+
+    /** Adds the last output to the reason of a failed start, which has no better explanation. */
+    private FunctionError withLastWords(final FunctionError error, final boolean isOfExtension) {
+        if (state != State.INITIALISING) {
+            return error;
+        }
+        final String words = output.lastWords(isOfExtension);
+        final String hint =
+                NO_INTERPRETER.matcher(words).find()
+                        ? "; the file is there, but the sandbox lacks the interpreter of its #! line, or the C library that it was built for"
+                        : "";
+        return FunctionError.of(error.type(), error.message() + words + hint);
+    }
+
+    // ---- idling
+
     private void tick() {
-        if (isGone) {
+        if (state == State.GONE) {
             return;
         }
         output.drain();
-        final long nowNs = loop.ticker().nanoTime();
-        for (final ProcessRun run : List.copyOf(answered)) {
-            if (!isEnding
-                    && nowNs - run.answeredNs
-                            > (run.error == null ? RESULT_GRACE_NS : ERROR_GRACE_NS)) {
-                finish(run);
+        runs.finishOverdue();
+        if (state == State.INITIALISING && !function.isLegacy()) {
+            start.continueIfSlow();
+            if (runs.isEmpty() && start.isOverdue()) {
+                fail(startTimedOut());
             }
         }
-        final long patienceNs = FREEZE_AFTER_NS + (waiting.isEmpty() ? spec.timeoutNs() : 0);
-        if (isReady && !isEnding && runs.isEmpty() && nowNs - idleSinceNs > patienceNs) {
-            isFrozen = true;
-            freezer.execute(guest::freeze);
+        if (state == State.READY && mayFreeze()) {
+            setFrozen(true);
         } else {
             loop.schedule(this::tick, output.pauseMs(), TimeUnit.MILLISECONDS);
         }
     }
 
+    private boolean mayFreeze() {
+        final long idleNs = runs.idleNs();
+        // Deliver early, so that subscribers have time to pass the telemetry on.
+        final boolean isDelivered =
+                telemetry == null || idleNs > FREEZE_AFTER_NS / 2 && telemetry.flush();
+        return idleNs
+                > FREEZE_AFTER_NS
+                        + (runs.isRuntimeWaiting() ? 0 : spec.timeoutNs())
+                        + (isDelivered ? 0 : TELEMETRY_GRACE_NS);
+    }
+
+    private void setFrozen(final boolean isFrozen) {
+        state = isFrozen ? State.FROZEN : State.READY;
+        shared.freezer().execute(isFrozen ? guest::freeze : guest::thaw);
+        if (telemetry != null) {
+            telemetry.setPaused(isFrozen);
+        }
+    }
+
     private void thaw() {
-        if (isFrozen) {
-            isFrozen = false;
-            freezer.execute(guest::thaw);
-            tick();
+        if (state == State.FROZEN) {
+            setFrozen(false);
+            output.drain();
+            loop.schedule(this::tick, output.pauseMs(), TimeUnit.MILLISECONDS);
         }
-    }
-
-    private void kill() {
-        isEnding = true;
-        if (guest != null && !isGone) {
-            guest.kill();
-        }
-    }
-
-    private void ended(final GuestEnd end) {
-        final boolean isUnasked = !isEnding || fault != null;
-        isGone = true;
-        isEnding = true;
-        output.drain();
-        final FunctionError cause =
-                fault == null ? FunctionError.ended(end, spec.memoryMb()) : fault;
-        if (!isReady) {
-            endedBeforeReady(end, cause + (fault == null ? lastWords() : ""));
-            return;
-        }
-        if (runs.isEmpty() && isUnasked) {
-            log.note(null, "between two calls: " + cause);
-        }
-        final List<Run> last = new ArrayList<>();
-        for (final ProcessRun run : List.copyOf(runs.values())) {
-            if (run.state != State.ANSWERED || run.isCut) {
-                run.error =
-                        (run.interruption == null ? cause : run.interruption)
-                                .forRequest(run.run.requestId());
-                log.note(run.run, run.error.message());
-            }
-            last.add(conclude(run));
-        }
-        log.close();
-        notices.stopped(spec.id(), last);
-    }
-
-    /** Fails the start; as final only if the function, rather than this host, is the cause. */
-    private void endedBeforeReady(final GuestEnd end, final String text) {
-        final CompletableFuture<String> verdict = hostFault.apply(end);
-        if (isStopping || verdict.isDone()) {
-            failStart(text, verdict.getNow(null));
-            return;
-        }
-        verdict.thenAcceptAsync(
-                ofHost -> {
-                    if (isStopping) {
-                        log.close(); // stop() has already reported the exit
-                    } else {
-                        failStart(text, ofHost);
-                    }
-                },
-                loop);
-    }
-
-    private void failStart(final String ofGuest, final String ofHost) {
-        failStart(StartProblem.of(spec, ofHost == null, ofHost == null ? ofGuest : ofHost));
-    }
-
-    private String lastWords() {
-        final String words = output.lastWords();
-        return NO_INTERPRETER.matcher(words).find()
-                ? words
-                        + "; the file is there, but the sandbox lacks the interpreter of its #! line, or the C library that it was built for"
-                : words;
-    }
-
-    private void failStart(final StartProblem problem) {
-        if (isStopping) {
-            notices.stopped(spec.id());
-        } else {
-            log.note(null, "did not start: " + problem.text());
-            notices.startFailed(spec, problem);
-        }
-        log.close();
     }
 
     // ---- commands from the worker
 
     void run(final Run run) {
-        if (isGone) {
-            return; // the notice of the sandbox's exit also fails this run
+        if (state != State.GONE) { // otherwise the notice of the exit also fails this run
+            thaw();
+            runs.add(run);
         }
-        final String given = run.attributes().requestId();
-        if (!isUsableId(given) || runs.containsKey(given)) {
-            final ThreadLocalRandom random = ThreadLocalRandom.current();
-            run.requestId(new UUID(random.nextLong(), random.nextLong()).toString());
-        }
-        final ProcessRun added = new ProcessRun(run);
-        runs.put(run.requestId(), added);
-        queued.add(added);
-        thaw();
-        log.begin(run);
-        deliver();
     }
 
-    /** Runtimes put the request id into URL paths unescaped, so it must be URL-safe. */
-    private static boolean isUsableId(final String id) {
-        for (final char c : id.toCharArray()) {
-            if (!isIdCharacter(c)) {
-                return false;
-            }
-        }
-        return !id.isEmpty();
-    }
-
-    static boolean isIdCharacter(final int c) {
-        return c >= '0' && c <= '9'
-                || c >= 'a' && c <= 'z'
-                || c == '-'
-                || c >= 'A' && c <= 'Z'
-                || c == '_';
-    }
-
-    /** A single run can't be aborted, so the process is killed once all runs are interrupted. */
     void interrupt(final Run run) {
-        final ProcessRun found = runs.get(run.requestId());
-        if (found != null && found.run == run) {
-            found.interruption =
-                    run.remainingNs() < CLOCK_MARGIN_NS
-                            ? FunctionError.timedOut(spec.timeoutNs())
-                            : FunctionError.of("Sandbox.Cancelled", "Task was cancelled");
-            killIfAllAreInterrupted();
-        }
-    }
-
-    private void killIfAllAreInterrupted() {
-        for (final ProcessRun run : runs.values()) {
-            if (run.interruption == null) {
-                return;
-            }
-        }
-        if (!runs.isEmpty()) {
-            kill();
-        }
+        runs.interrupt(run);
     }
 
     void stop() {
-        isStopping = true;
-        if (isGone) {
+        start.stopRequested();
+        if (state == State.GONE) {
             notices.stopped(spec.id());
-        } else if (isReady && isHandler && !isEnding) {
-            isEnding = true;
-            thaw();
-            List.copyOf(connections).forEach(RuntimeConnection::close);
-            loop.schedule(this::kill, CLOSE_GRACE_MS, TimeUnit.MILLISECONDS);
-        } else {
-            tellIfSlow();
+            return;
+        }
+        if (state == State.INITIALISING && start.elapsedNs() > StartReport.SLOW_NS) {
+            start.explain(startTimedOut());
+        }
+        end(Reason.SPINDOWN, FunctionError.of("Sandbox.Cancelled", "The sandbox was stopped"));
+    }
+
+    // ---- ending
+
+    /** Ends a sandbox whose runs are all interrupted. */
+    void endInterrupted(final FunctionError interruption) {
+        if (state == State.INITIALISING) {
+            start.explain(startTimedOut());
+        }
+        end(interruption.isTimeout() ? Reason.TIMEOUT : Reason.SPINDOWN, interruption);
+        if (shutdown != null) {
+            shutdown.hurry();
+        }
+    }
+
+    private void fail(final FunctionError error) {
+        if (isEnding()) {
+            return;
+        }
+        fault = error;
+        if (state == State.INITIALISING && start.isStarted()) {
+            start.explain(error);
+        } else if (start.isStarted() && runs.isEmpty()) {
+            log.note(null, "between two calls: " + error);
+        } else if (start.isStarted() && runs.areAllConcluded()) {
+            log.note(null, "after a response: " + error);
+        }
+        end(Reason.FAILURE, error);
+    }
+
+    @Override
+    public void onExtensionFailed(final String errorType, final String message) {
+        if (!isEnding()) {
+            output.drain();
+            fail(withLastWords(FunctionError.of(errorType, message), true));
+        }
+    }
+
+    private void runtimeExited(final GuestEnd end) {
+        if (!isKilled()) {
+            output.drainRuntime();
+            fail(withLastWords(FunctionError.ended(end, spec.memoryMb()), false));
+        }
+        if (state == State.SHUTTING_DOWN && shutdown != null) {
+            shutdown.runtimeExited();
+        }
+    }
+
+    /** As in Lambda, only a sandbox with extensions gets time to shut down. */
+    private void end(final Reason reason, final FunctionError cause) {
+        if (isEnding()) {
+            return;
+        }
+        final boolean mayClose =
+                function.isHandler()
+                        && reason == Reason.SPINDOWN
+                        && state.compareTo(State.READY) >= 0
+                        && runs.isEmpty();
+        final boolean hasExtensions = extensions != null && extensions.isAnyRegistered();
+        if (state == State.INITIALISING) {
+            platform.initialised(cause);
+        }
+        if (start.isStarted()) {
+            notices.ending(spec.id());
+        }
+        if (!mayClose && !hasExtensions) {
             kill();
+            return;
+        }
+        thaw();
+        state = State.SHUTTING_DOWN;
+        if (mayClose) {
+            connections.stream()
+                    .filter(RuntimeConnection::isOfRuntime)
+                    .toList()
+                    .forEach(RuntimeConnection::close);
+        } else {
+            guest.terminateRuntime();
+        }
+        if (hasExtensions) {
+            output.drainRuntime();
+            runs.abort(cause);
+            shutdown = new Shutdown(reason, extensions, telemetry, guest, loop, this::kill);
+        } else {
+            loop.schedule(this::kill, CLOSE_GRACE_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void tellIfSlow() {
-        final long tookNs = loop.ticker().nanoTime() - idleSinceNs;
-        if (!isReady && guest != null && tookNs > SLOW_START_NS) {
-            final String text =
-                    "Sandbox.Timedout: it had not asked for a call "
-                            + Math.round(tookNs / 1e9)
-                            + " s after its start"
-                            + output.lastWords();
-            log.note(null, "did not start: " + text);
-            notices.problem(spec, StartProblem.of(spec, false, text));
+    private void kill() {
+        if (!isKilled()) {
+            state = State.KILLED;
+            if (guest != null) {
+                guest.kill();
+            }
         }
     }
 
-    // ---- requests from the runtime
+    private void ended(final GuestEnd end) {
+        output.drainAll();
+        final FunctionError exit = FunctionError.ended(end, spec.memoryMb());
+        fail(withLastWords(exit, output.lastWords(false).isEmpty()));
+        state = State.GONE;
+        if (telemetry != null) {
+            telemetry.close();
+        }
+        final FunctionError cause = fault == null ? exit : fault;
+        if (start.isStarted()) {
+            final List<Run> last = runs.removeAll(cause);
+            log.close();
+            notices.stopped(spec.id(), last);
+        } else {
+            start.exited(end, cause, hostFault);
+        }
+    }
+
+    // ---- requests from the sandbox
 
     /** Registers a connection, or returns false if the sandbox has too many. */
     boolean admits(final RuntimeConnection connection) {
         countRequest();
-        return connections.size() < 2 * spec.slots() + SPARE_CONNECTIONS
+        final int ofExtensions =
+                CONNECTIONS_PER_EXTENSION
+                        * (extensions == null ? function.extensions().size() : extensions.count());
+        return connections.size() < 2 * spec.slots() + SPARE_CONNECTIONS + ofExtensions
                 && connections.add(connection);
-    }
-
-    boolean isEnding() {
-        return isEnding;
     }
 
     void countRequest() {
         if (++requests > MAX_REQUESTS) {
-            endFor(
+            fail(
                     FunctionError.of(
                             "Runtime.TooManyRequests",
                             "Runtime asked its API "
                                     + MAX_REQUESTS
                                     + " times without taking a call"));
-        }
-    }
-
-    private void endFor(final FunctionError error) {
-        if (!isEnding) {
-            fault = error;
             kill();
         }
     }
 
+    void resetRequestCount() {
+        requests = 0;
+    }
+
     void closed(final RuntimeConnection connection) {
         connections.remove(connection);
-        waiting.removeIf(connection::equals);
+        if (runs != null) {
+            runs.closed(connection);
+        }
+        if (extensions != null) {
+            extensions.closed(connection);
+        }
     }
 
     /** Handles an initialisation error. Returns false if the runtime had already started. */
     boolean initFailed(final FunctionError error) {
-        if (!isReady) {
-            endFor(error);
+        final boolean isInitialising = state == State.INITIALISING;
+        if (isInitialising) {
+            fail(error);
         }
-        return !isReady;
+        return isInitialising;
     }
 
     void next(final RuntimeConnection connection) {
-        waiting.push(connection); // LIFO: the thread that ran last has the warmest caches
+        runs.next(connection);
         becomeReady();
-        if (!answered.isEmpty()) {
-            finish(answered.peek());
-        }
-        deliver();
     }
 
-    private void deliver() {
-        while (!isEnding && !queued.isEmpty() && !waiting.isEmpty()) {
-            final ProcessRun run = queued.poll();
-            // After a stall the run may be past its deadline, and its slot reassigned.
-            if (run.interruption == null && run.run.remainingNs() > 0) {
-
-                requests = 0;
-                run.state = State.DELIVERED;
-                hand(run, waiting.pop());
-            }
-        }
+    @Override
+    public void publish(final PlatformEvent event) {
+        platform.publish(event);
     }
 
-    /** A large payload counts against the worker's budget until the runtime has read it. */
-    private void hand(final ProcessRun run, final RuntimeConnection to) {
-        final PayloadLoan loan = run.run.takeLoan();
-        if (loan == null) {
-            final byte[] payload = run.run.takePayload();
-            to.deliver(run, payload.length > 0 || isHandler ? payload : new byte[] {'{', '}'});
-        } else {
-            to.deliver(run, loan);
-        }
-    }
-
-    /** Returns the unfinished run with this request id, or null. */
-    ProcessRun find(final String requestId) {
-        return runs.get(requestId);
-    }
-
-    /**
-     * @param error the run's error, or null if it succeeded.
-     */
-    void answered(final ProcessRun run, final FunctionError error) {
-        if (run.state != State.DELIVERED && run.state != State.POSTING) {
-            return;
-        }
-        run.error = error;
-        run.state = State.ANSWERED;
-        run.answeredNs = loop.ticker().nanoTime();
-        answered.add(run);
-        if (error == null && !waiting.isEmpty() && !isEnding) {
-            finish(run);
-        }
-    }
-
-    /** Fails a run because the connection that carried its payload or result broke. */
-    void cut(final ProcessRun run, final String type, final String message) {
-        run.isCut = run.state != State.ANSWERED;
-        answered(run, FunctionError.of(type, message).forRequest(run.run.requestId()));
-    }
-
-    private void finish(final ProcessRun run) {
-        output.drain();
-        notices.runEnded(conclude(run));
-        idleSinceNs = loop.ticker().nanoTime();
-        killIfAllAreInterrupted();
-    }
-
-    private Run conclude(final ProcessRun over) {
-        final Run run = over.run;
-        over.state = State.OVER;
-        runs.remove(run.requestId());
-        answered.remove(over);
-        byte[] tail = log.end(run, run.wantsTail() ? guest.peakMemoryBytes() : 0);
-        if (outputOfStart != null && run.wantsTail()) {
-            tail = GuestOutput.tailOf(outputOfStart, tail);
-        }
-        outputOfStart = null;
-        return over.error == null
-                ? run.end(true, over.result, over.contentType, tail)
-                : run.end(false, over.error.body(), over.error.type(), tail);
+    @Override
+    public void warn(final String text) {
+        log.note(null, "berth: " + text);
     }
 }

@@ -17,6 +17,8 @@ public final class RunLog implements AutoCloseable {
     /** The duration of the sandbox's startup; reset to 0 when the first run finishes. */
     private volatile long initNs;
 
+    private volatile boolean hasTextRecords = true;
+
     /**
      * @param sink the log to write to, or null to discard output.
      */
@@ -27,6 +29,11 @@ public final class RunLog implements AutoCloseable {
 
     SandboxLog sink() {
         return sink;
+    }
+
+    /** Leaves out START, END and REPORT, because the sandbox logs them as JSON records. */
+    public void omitTextRecords() {
+        hasTextRecords = false;
     }
 
     /** Records the startup's duration when the sandbox becomes ready. */
@@ -50,7 +57,7 @@ public final class RunLog implements AutoCloseable {
         if (sink != null) {
             sink.begin(run);
         }
-        if (run.wantsTail()) {
+        if (run.wantsTail() && hasTextRecords) {
             note(run, "START RequestId: " + run.requestId() + " Version: " + spec.qualifier());
         }
     }
@@ -61,7 +68,7 @@ public final class RunLog implements AutoCloseable {
      * @param peakBytes the peak memory use, or 0 if unknown.
      */
     public byte[] end(final Run run, final long peakBytes) {
-        if (run.wantsTail()) {
+        if (run.wantsTail() && hasTextRecords) {
             final long tookNs = run.elapsedNs();
             note(
                     run,

@@ -2,6 +2,7 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -43,6 +44,7 @@ final class HostDriver implements SandboxListener {
             CallAttributes.NONE.withRequestId("the-id").withLogTail(true);
 
     final SandboxHost host;
+    long timeoutNs = LIMIT_NS;
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final Semaphore news = new Semaphore(0);
     private final Map<Long, Box> boxes = new HashMap<>();
@@ -66,7 +68,7 @@ final class HostDriver implements SandboxListener {
         final Box box = new Box();
         boxes.put(box.id, box);
         host.startSandbox(
-                Peers.startCommand(box.id, 9, 3, LIMIT_NS, 0, 512, slots, kind, "probe:7", code));
+                Peers.startCommand(box.id, 9, 3, timeoutNs, 0, 512, slots, kind, "probe:7", code));
         return box;
     }
 
@@ -105,6 +107,11 @@ final class HostDriver implements SandboxListener {
     }
 
     @Override
+    public void onSandboxEnding(final long id) {
+        boxes.get(id).isEnding = true;
+    }
+
+    @Override
     public void onSandboxStopped(final long nowNs, final long id) {
         boxes.get(id).state = "stopped";
     }
@@ -133,9 +140,25 @@ final class HostDriver implements SandboxListener {
             final long token,
             final boolean returned,
             final byte[] result) {
-        final Call call = calls.remove(token);
+        final Call call = calls.get(token);
         assertNotNull(call, "a run ends once");
-        call.isOver = true;
+        if (!call.isAnswered) {
+            onRunAnswered(nowNs, id, slot, token, returned, result);
+        }
+        calls.remove(token).isOver = true;
+    }
+
+    @Override
+    public void onRunAnswered(
+            final long nowNs,
+            final long id,
+            final int slot,
+            final long token,
+            final boolean returned,
+            final byte[] result) {
+        final Call call = calls.get(token);
+        assertFalse(call.isAnswered, "a run is answered once");
+        call.isAnswered = true;
         if (returned) {
             call.result.writeBytes(result);
         } else {
@@ -147,6 +170,7 @@ final class HostDriver implements SandboxListener {
     final class Box implements AutoCloseable {
         final long id = ++lastId;
         String state = "starting";
+        boolean isEnding;
 
         Box started() {
             await(() -> !state.equals("starting"));
@@ -214,6 +238,7 @@ final class HostDriver implements SandboxListener {
         final long token = ++lastId;
         final ByteArrayOutputStream result = new ByteArrayOutputStream();
         ResultAttributes attributes = ResultAttributes.NONE;
+        boolean isAnswered;
         boolean isOver;
         RunInput input;
         private final long sandboxId;
@@ -233,7 +258,7 @@ final class HostDriver implements SandboxListener {
         private void awaitEnd() {
             isRead = true;
             host.resultTaken(sandboxId, slot, token, result.size());
-            await(() -> isOver);
+            await(() -> isAnswered);
         }
 
         String text() {

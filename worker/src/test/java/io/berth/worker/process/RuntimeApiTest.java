@@ -9,20 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.isolation.CpuTime;
-import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.ResultAttributes;
-import io.berth.worker.process.HostDriver.Box;
 import io.berth.worker.process.HostDriver.Call;
 import io.berth.worker.protocol.RunInputs;
-import io.berth.worker.sandbox.ActiveSandbox;
-import io.berth.worker.sandbox.NoticeQueue;
-import io.berth.worker.sandbox.Run;
-import io.berth.worker.sandbox.RunLog;
-import io.berth.worker.sandbox.SandboxSpec;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -32,44 +23,23 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The Runtime API byte by byte, with a guest and a clock that the test plays. */
-class RuntimeApiTest implements Guest, ActiveSandbox {
-    private static final String ROUTE = "/2018-06-01/runtime/";
-    private static final String NEXT = "GET " + ROUTE + "invocation/next HTTP/1.1\r\n\r\n";
+class RuntimeApiTest extends PlayedSandbox {
     private static final String USUAL_NEXT = NEXT.replace("\r\n\r\n", "\r\nHost: berth\r\n\r\n");
-    private static final String RESPONSE = "invocation/the-id/response";
     private static final String CHUNKED =
             "POST " + ROUTE + RESPONSE + " HTTP/1.1\r\nTransfer-Encoding: chunked\r\n";
 
-    private final EmbeddedChannel loop = new EmbeddedChannel();
-    private final Semaphore longHeads = new Semaphore(1);
-    private final HostDriver driver = new HostDriver(this::launch, null);
-    private CompletableFuture<GuestEnd> end;
-    private RuntimeSession session;
-    private boolean isHandler;
-    private boolean isFrozen;
-    private Executor freezer = Runnable::run;
-    private Box box;
-    private EmbeddedChannel runtime;
-
     @BeforeEach
-    void start() {
-        loop.freezeTime();
-        box = driver.start(SandboxKind.PROCESS, "", 1);
-        runtime = connect();
+    void startSandbox() {
+        start();
     }
 
     @Test
@@ -331,14 +301,6 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
     }
 
     @Test
-    void shouldSayThatAStartWasTooSlow() {
-        pass(10_000);
-        stop();
-        pass(0);
-        assertHas(box.problem().text(), "had not asked for a call 10 s after its start");
-    }
-
-    @Test
     void shouldGiveAHandlerTimeToCloseButNotForEver() {
         isHandler = true;
         start();
@@ -348,16 +310,6 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
         assertFalse(runtime.isOpen() || end.isDone());
         pass(200);
         assertEquals("stopped", box.state);
-    }
-
-    @Test
-    void shouldLetExtensionsIn() {
-        assertHas(
-                ask(runtime, "POST /2020-01-01/extension/register HTTP/1.1\r\n\r\n"),
-                "Lambda-Extension-Identifier: ");
-        assertHas(ask(runtime, "PUT /2022-07-01/telemetry HTTP/1.1\r\n\r\n"), " 200 ");
-        assertEquals("", ask(runtime, "GET /2020-01-01/extension/event/next HTTP/1.1\r\n\r\n"));
-        assertEquals("starting", box.state);
     }
 
     @Test
@@ -410,125 +362,10 @@ class RuntimeApiTest implements Guest, ActiveSandbox {
         }
     }
 
-    private Call deliver() {
-        ask(runtime, NEXT);
-        final Call call = box.started().call(0, "event", TAIL);
-        assertHas(read(runtime), "the-id");
-        return call;
-    }
-
-    private static String post(final String route, final String headers, final String body) {
-        return "POST "
-                + ROUTE
-                + route
-                + " HTTP/1.1\r\n"
-                + headers
-                + "Content-Length: "
-                + body.length()
-                + "\r\n\r\n"
-                + body;
-    }
-
     private static String usualResult(final String id, final String body) {
         return post(
                 "invocation/" + id + "/response",
                 "Host: berth\r\nContent-Type: application/json\r\n",
                 body);
-    }
-
-    private EmbeddedChannel connect() {
-        final EmbeddedChannel channel = new EmbeddedChannel();
-        RuntimeConnection.serve(session, channel, longHeads);
-        return channel;
-    }
-
-    private String ask(final EmbeddedChannel channel, final String request) {
-        channel.writeInbound(Unpooled.copiedBuffer(request, ISO_8859_1));
-        driver.poll();
-        return read(channel);
-    }
-
-    private static String read(final EmbeddedChannel channel) {
-        channel.runPendingTasks();
-        final StringBuilder answer = new StringBuilder();
-        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
-            answer.append(part.toString(ISO_8859_1));
-            part.release();
-        }
-        return answer.toString();
-    }
-
-    private void pass(final long ms) {
-        loop.advanceTimeBy(ms, TimeUnit.MILLISECONDS);
-        loop.runScheduledPendingTasks();
-        loop.runPendingTasks();
-        loop.checkException();
-        driver.poll();
-    }
-
-    private ActiveSandbox launch(
-            final SandboxSpec spec, final NoticeQueue notices, final RunLog log) {
-        end = new CompletableFuture<>();
-        session = new RuntimeSession(spec, isHandler, notices, log, loop.eventLoop());
-        session.launched(
-                this,
-                task -> freezer.execute(task),
-                end -> CompletableFuture.completedFuture(null));
-        return this;
-    }
-
-    @Override
-    public void run(final Run run) {
-        session.run(run);
-    }
-
-    @Override
-    public void interrupt(final Run run) {
-        session.interrupt(run);
-    }
-
-    @Override
-    public void stop() {
-        session.stop();
-    }
-
-    @Override
-    public InputStream output() {
-        return InputStream.nullInputStream();
-    }
-
-    @Override
-    public CompletableFuture<GuestEnd> end() {
-        return end;
-    }
-
-    @Override
-    public void kill() {
-        end.complete(new GuestEnd(GuestEnd.Cause.KILLED, 9));
-    }
-
-    @Override
-    public void freeze() {
-        isFrozen = true;
-    }
-
-    @Override
-    public void thaw() {
-        isFrozen = false;
-    }
-
-    @Override
-    public boolean isFrozen() {
-        return isFrozen;
-    }
-
-    @Override
-    public CpuTime cpuTime() {
-        return CpuTime.ZERO;
-    }
-
-    @Override
-    public long peakMemoryBytes() {
-        return 0;
     }
 }

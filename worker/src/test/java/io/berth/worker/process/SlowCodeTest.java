@@ -31,7 +31,7 @@ class SlowCodeTest extends RealProcesses {
     @Test
     void shouldSayWhatAStartWaitedForWhenItIsGivenUp() throws IOException {
         final Box box = start(FunctionRuntime.PROVIDED, "", "bootstrap", "#!/bin/sh");
-        final long slowNs = System.nanoTime() + RuntimeSession.SLOW_START_NS;
+        final long slowNs = System.nanoTime() + StartReport.SLOW_NS;
         driver.await(() -> System.nanoTime() - slowNs > 0);
 
         box.close();

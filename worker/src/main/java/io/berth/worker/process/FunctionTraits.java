@@ -1,0 +1,35 @@
+package io.berth.worker.process;
+
+import io.berth.code.FunctionRuntime;
+import io.berth.code.LogSettings;
+import io.berth.code.Manifest;
+import io.berth.isolation.GuestSpec;
+import java.util.List;
+
+/**
+ * What a {@link RuntimeSession} must know of its function apart from the start command.
+ *
+ * @param isHandler whether the function is a Berth {@code FunctionHandler}, which receives empty
+ *     payloads unchanged and gets time to close.
+ * @param extensions the paths of the external extensions.
+ * @param initializationType {@code on-demand} or {@code provisioned-concurrency}.
+ */
+record FunctionTraits(
+        boolean isHandler,
+        boolean isLegacy,
+        String handler,
+        List<String> extensions,
+        LogSettings logging,
+        String initializationType) {
+    static final String ON_DEMAND = "on-demand";
+
+    static FunctionTraits of(final Manifest manifest, final GuestSpec guest) {
+        return new FunctionTraits(
+                manifest.runtime() == FunctionRuntime.HANDLER,
+                manifest.options().isLegacy(),
+                manifest.handler(),
+                guest.extensions(),
+                manifest.options().logging(),
+                guest.environment().getOrDefault("AWS_LAMBDA_INITIALIZATION_TYPE", ON_DEMAND));
+    }
+}
