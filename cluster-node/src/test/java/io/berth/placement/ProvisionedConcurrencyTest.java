@@ -66,6 +66,24 @@ class ProvisionedConcurrencyTest {
                         + f.provisionedAvailable());
     }
 
+    @Test
+    void shouldTellTheWorkerWhichSandboxesAreProvisioned() {
+        final Cell.Worker worker = cell.worker("w1");
+        final long function = cell.function(settings("f", 128, 3_000, 1));
+        cell.pass(1);
+        assertEquals(true, lastOf(cell.out.only("startSandbox").args()));
+        worker.startLast();
+        cell.out.clear();
+
+        client.invoke(0, 1, function, Cell.MAY_WAIT, 60_000);
+        client.invoke(1, 1, function, Cell.MAY_WAIT, 60_000);
+        assertEquals(false, lastOf(cell.out.only("startSandbox").args()));
+    }
+
+    private static Object lastOf(final Object[] fields) {
+        return fields[fields.length - 1];
+    }
+
     private void provisionRate(final int size, final long periodMs) {
         final PolicySettings p = cell.machine.state().policy;
         cell.policy(

@@ -158,6 +158,7 @@ public final class WorkerMessages {
         public SandboxKind kind;
         public String functionName;
         public String code;
+        public boolean isProvisioned;
         private final StartSandboxEncoder encoder = new StartSandboxEncoder();
 
         public StartSandbox() {
@@ -169,6 +170,9 @@ public final class WorkerMessages {
             super.digest(digest);
             digest.add(functionId).add(functionVersion).add(timeoutNs).add(startUpNs);
             digest.add(memoryMb).add(sandboxSlots).add(kind.value()).add(functionName).add(code);
+            if (level >= 3) {
+                digest.add(isProvisioned);
+            }
         }
 
         @Override
@@ -185,6 +189,7 @@ public final class WorkerMessages {
                     .memoryMb(Integer.toUnsignedLong(memoryMb))
                     .sandboxSlots(sandboxSlots)
                     .kind(kind)
+                    .provisioned((short) (isProvisioned ? 1 : 0))
                     .name(functionName)
                     .code(code)
                     .encodedLength();

@@ -31,7 +31,7 @@ public record SandboxSpec(
                 command.timeoutNs(),
                 command.name(),
                 command.code(),
-                false,
+                command.provisioned() == 1,
                 "");
     }
 
