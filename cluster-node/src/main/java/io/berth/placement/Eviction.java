@@ -253,7 +253,7 @@ final class Eviction {
     }
 
     boolean mayServe(final int worker, final int function) {
-        final long labels = functions.get(function, FunctionTable.LABELS);
+        final long labels = state.soughtLabels(function);
         return (workers.get(worker, WorkerTable.LABELS) & labels) == labels
                 && !state.isEvacuated(worker)
                 && !workers.isOverfull(worker)

@@ -117,8 +117,7 @@ public final class Sandboxes {
 
     /** Returns whether the sandbox's worker lacks a label that the function requires. */
     public boolean lacksLabels(final int sandbox) {
-        final long required =
-                functions.get(table.get(sandbox, SandboxTable.FUNCTION), FunctionTable.LABELS);
+        final long required = state.requiredLabels(table.get(sandbox, SandboxTable.FUNCTION));
         final int worker = table.get(sandbox, SandboxTable.WORKER);
         return (required & ~workers.get(worker, WorkerTable.LABELS)) != 0;
     }

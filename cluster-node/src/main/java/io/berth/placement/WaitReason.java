@@ -84,7 +84,7 @@ public final class WaitReason {
                 index.next(
                         0,
                         functions.get(function, FunctionTable.MEMORY_MB),
-                        functions.get(function, FunctionTable.LABELS),
+                        state.soughtLabels(function),
                         ~state.cell.get(CellTable.EVACUATED_ZONES),
                         takesSought);
         index.takeVisited(); // The next decision would otherwise pay for this search.

@@ -96,7 +96,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     /** Returns whether an equivalent search has already failed and nothing has changed since. */
     boolean isKnownMiss(final int ofFunction) {
         return misses.contains(
-                state.functions.get(ofFunction, FunctionTable.LABELS),
+                state.soughtLabels(ofFunction),
                 state.functions.get(ofFunction, FunctionTable.MEMORY_MB),
                 state.cell.get(CellTable.EVACUATED_ZONES),
                 capacity);
@@ -205,7 +205,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     private void seek(final int forFunction) {
         function = forFunction;
         memoryMb = state.functions.get(forFunction, FunctionTable.MEMORY_MB);
-        labels = state.functions.get(forFunction, FunctionTable.LABELS);
+        labels = state.soughtLabels(forFunction);
     }
 
     /** Returns whether the worker has the function's labels and its zone is not evacuated. */

@@ -99,7 +99,7 @@ public final class WorkerSessions {
             reject(hello, 0, RejectReason.INCARNATION_DEAD);
             return;
         }
-        if (!state.labels.hasRoomFor(hello.labels())) {
+        if (!state.labels.hasRoomFor(labelsOf(hello))) {
             reject(hello, 0, RejectReason.TOO_MANY_LABELS);
             return;
         }
@@ -141,7 +141,7 @@ public final class WorkerSessions {
             reject(hello, Limits.RETRY_HELLO_NS, RejectReason.WORKER_ID_IN_USE);
             return;
         }
-        if (!state.labels.hasRoomFor(hello.labels())) {
+        if (!state.labels.hasRoomFor(labelsOf(hello))) {
             reject(hello, 0, RejectReason.TOO_MANY_LABELS);
             return;
         }
@@ -178,7 +178,7 @@ public final class WorkerSessions {
             reject(hello, 0, RejectReason.CELL_EPOCH_BEHIND);
             return;
         }
-        if (!state.labels.hasRoomFor(hello.labels())) {
+        if (!state.labels.hasRoomFor(labelsOf(hello))) {
             reject(hello, 0, RejectReason.TOO_MANY_LABELS);
             return;
         }
@@ -228,8 +228,12 @@ public final class WorkerSessions {
         }
         workers.set(worker, WorkerTable.ENDPOINT, hello.endpoint());
         state.workerLabels.remove(workers.get(worker, WorkerTable.LABELS));
-        workers.set(worker, WorkerTable.LABELS, state.labels.bits(hello.labels()));
+        workers.set(worker, WorkerTable.LABELS, state.labels.bits(labelsOf(hello)));
         state.workerLabels.add(workers.get(worker, WorkerTable.LABELS));
+    }
+
+    private String labelsOf(final WorkerHello hello) {
+        return state.level.isAtLeast(3) ? state.labels.withinShare(hello.labels()) : hello.labels();
     }
 
     private void enroll(final int worker, final WorkerHello hello) {
@@ -480,6 +484,9 @@ public final class WorkerSessions {
         if (workers.get(worker, WorkerTable.STATE) != DEAD) {
             core.observer.workerLost();
             state.workerLabels.remove(workers.get(worker, WorkerTable.LABELS));
+            if ((workers.get(worker, WorkerTable.LABELS) & state.preferredLabels()) != 0) {
+                core.scheduler.capacityFreed(); // calls that waited for it may now go elsewhere
+            }
         }
         if (workers.get(worker, WorkerTable.STATE) == ACTIVE) {
             deactivate(worker, DEAD);

@@ -11,6 +11,7 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DescribeFunction;
 import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.OperatorRequests.ListWorkers;
+import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
 import io.berth.placement.state.CellIds;
 import io.berth.placement.state.LabelNames;
 import io.berth.schemas.protocol.RejectReason;
@@ -267,6 +268,53 @@ class LabelRulesTest {
         assertEquals(sandbox, cell.out.only("stopSandbox").longArg(4));
         invoke(function, Cell.MAY_WAIT);
         assertFalse(cell.out.has("placed"));
+    }
+
+    @Test
+    void shouldUseAnotherVersionOnlyWhenTheLastWorkerWithThePreferredOneHasLeft() {
+        final Cell.Worker other = worker("w1", "runtime=python,runtime/python3.11");
+        final Cell.Worker preferred = cell.new Worker("w2", 1);
+        preferred.labels = "runtime=python,runtime/python3.12";
+        preferred.maxSandboxes = 1;
+        preferred.hello(cell.newSession(), 1, 1024);
+        worker("w3", "");
+        final long function = function("f", "runtime=python,runtime/python3.12");
+        reload();
+
+        invoke(function, Cell.MAY_WAIT);
+        assertEquals(preferred.id, cell.out.only("startSandbox").longArg(1));
+        preferred.startLast();
+        cell.out.clear();
+        invoke(function, Cell.MAY_WAIT);
+        assertFalse(cell.out.has("startSandbox"), "the call waits for the worker that is full");
+
+        cell.machine.receive(
+                cell.nowNs, new WorkerGoodbye(preferred.session, preferred.id, preferred.epoch));
+        cell.check();
+        assertEquals(other.id, cell.out.only("startSandbox").longArg(1));
+        final long sandbox = other.startLast();
+        assertEquals(sandbox, cell.out.last("placed").longArg(6));
+    }
+
+    @Test
+    void shouldKeepHalfOfTheLabelsForTheOperator() {
+        for (int i = 0; i < 30; i++) {
+            worker("w" + i, "l" + i);
+        }
+        final String first = "runtime/python3.11,runtime=python";
+        assertEquals(
+                first, labelsOf(worker("a", "runtime=python,runtime/python3.11,runtime/java17")));
+        assertEquals("gpu," + first, labelsOf(worker("b", "gpu,runtime/java21," + first)));
+    }
+
+    @Test
+    void shouldRequireEveryLabelBelowLevel3AsOlderNodesDo() {
+        final Cell older = Cell.startedAtLevel(2);
+        older.worker("w1");
+        final long function =
+                older.function(FunctionMaker.named("f").labels("runtime/arm64").settings());
+        older.client().invoke(0, 1, function, 0, 60_000);
+        assertEquals(RejectReason.NO_LABELLED_WORKER, older.out.only("rejected").args()[4]);
     }
 
     @Test

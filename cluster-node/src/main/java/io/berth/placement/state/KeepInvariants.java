@@ -69,8 +69,7 @@ final class KeepInvariants {
 
     private int counts(final int sandbox) {
         final int worker = sandboxes.get(sandbox, SandboxTable.WORKER);
-        final long labels =
-                functions.get(sandboxes.get(sandbox, SandboxTable.FUNCTION), FunctionTable.LABELS);
+        final long labels = state.requiredLabels(sandboxes.get(sandbox, SandboxTable.FUNCTION));
         final boolean isThere =
                 workers.get(worker, WorkerTable.DRAINING) == 0
                         && workers.get(worker, WorkerTable.STATE) != WorkerState.DRAINING.value()

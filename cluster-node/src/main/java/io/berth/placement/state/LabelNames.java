@@ -1,5 +1,6 @@
 package io.berth.placement.state;
 
+import io.berth.wire.LabelText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,9 +21,17 @@ public final class LabelNames {
     /** Maximum length of one label. */
     static final int MAX_BYTES = 32;
 
+    /**
+     * Workers' preferred labels get a new bit only below this count; the rest are the operator's.
+     */
+    static final int MAX_WITH_PREFERRED = 32;
+
     private static final String SEPARATOR = ",";
 
     private final List<String> names = new ArrayList<>();
+
+    /** The bits of the labels that begin with {@link LabelText#PREFERRED}. */
+    private long preferred;
 
     public int size() {
         return names.size();
@@ -34,7 +43,31 @@ public final class LabelNames {
 
     /** Assigns the next bit to a label. */
     void add(final String name) {
+        if (name.startsWith(LabelText.PREFERRED)) {
+            preferred |= 1L << names.size();
+        }
         names.add(name);
+    }
+
+    long preferred() {
+        return preferred;
+    }
+
+    /**
+     * Returns a valid list without the new preferred labels that exceed their share of the bits.
+     */
+    public String withinShare(final String text) {
+        final List<String> kept = new ArrayList<>();
+        int size = names.size();
+        for (final String label : split(text)) {
+            if (names.contains(label)) {
+                kept.add(label);
+            } else if (size < MAX_WITH_PREFERRED || !label.startsWith(LabelText.PREFERRED)) {
+                kept.add(label);
+                size++;
+            }
+        }
+        return String.join(SEPARATOR, kept);
     }
 
     /**
@@ -102,7 +135,7 @@ public final class LabelNames {
             int bit = names.indexOf(label);
             if (bit < 0) {
                 bit = names.size();
-                names.add(label);
+                add(label);
             }
             bits |= 1L << bit;
         }

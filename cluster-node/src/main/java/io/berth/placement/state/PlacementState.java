@@ -335,8 +335,30 @@ public final class PlacementState {
 
     /** Returns whether any live worker, even an unavailable one, has the function's labels. */
     public boolean isLabelCarried(final int function) {
-        final long required = functions.get(function, FunctionTable.LABELS);
+        final long required = requiredLabels(function);
         return required == 0 || workerLabels.isCovered(required);
+    }
+
+    /**
+     * Returns the bits of the labels for versions and architectures, which a function can do
+     * without.
+     */
+    public long preferredLabels() {
+        return labels.preferred() != 0 && level.isAtLeast(3) ? labels.preferred() : 0;
+    }
+
+    /** Returns the labels without which a worker cannot run the function. */
+    public long requiredLabels(final int function) {
+        return functions.get(function, FunctionTable.LABELS) & ~preferredLabels();
+    }
+
+    /**
+     * Returns the labels for a new sandbox: also the preferred ones, while a live worker has them.
+     */
+    public long soughtLabels(final int function) {
+        final long all = functions.get(function, FunctionTable.LABELS);
+        final long required = requiredLabels(function);
+        return all == required || workerLabels.isCovered(all) ? all : required;
     }
 
     public int tenantOfSandbox(final int sandbox) {
