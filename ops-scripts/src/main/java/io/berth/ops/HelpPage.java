@@ -73,6 +73,7 @@ final class HelpPage extends Help {
             berth layers list
             berth layers describe shop/utils:3
             berth layers delete utils:1
+            berth layers build-default python node
             berth invoke hello '{"name": "Ada"}'
             berth invoke hello:live --payload-file event.json --logs
             berth logs hello --follow

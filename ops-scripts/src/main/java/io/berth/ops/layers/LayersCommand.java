@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
     LayersCommand.ListCommand.class,
     LayersCommand.DescribeCommand.class,
     LayersCommand.DeleteCommand.class,
+    BuildDefaultCommand.class,
     HelpCommand.class
 })
 public final class LayersCommand {

@@ -1,0 +1,253 @@
+package io.berth.ops.layers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.code.FileTrees;
+import io.berth.code.FunctionRuntime;
+import io.berth.worker.runtime.DefaultLayers;
+import io.berth.worker.runtime.Interpreter;
+import io.berth.worker.runtime.Offer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Builds the default layer of one runtime with the AWS SDK.
+ *
+ * @param version the version that the layer is for, or empty for all.
+ */
+record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
+    static final List<FunctionRuntime> RUNTIMES =
+            List.of(FunctionRuntime.PYTHON, FunctionRuntime.NODE, FunctionRuntime.RUBY);
+
+    /** The SDKs for Node and Ruby have a package for each of over 400 services. */
+    private static final List<String> SERVICES =
+            List.of(
+                    "dynamodb",
+                    "eventbridge",
+                    "kinesis",
+                    "kms",
+                    "lambda",
+                    "s3",
+                    "sns",
+                    "sqs",
+                    "ssm");
+
+    private static final List<String> MORE_OF_NODE =
+            List.of(
+                    "client-secrets-manager",
+                    "client-sfn",
+                    "client-sts",
+                    "lib-dynamodb",
+                    "lib-storage",
+                    "s3-request-presigner",
+                    "util-dynamodb");
+
+    private static final List<String> MORE_OF_RUBY = List.of("secretsmanager", "states");
+
+    private static final String COPY_BOTO =
+            """
+            import glob, importlib.util, os, shutil, sys
+            for name in "boto3", "botocore", "s3transfer", "jmespath", "dateutil", "urllib3", "six":
+                spec = importlib.util.find_spec(name)
+                if spec is None: sys.exit(sys.executable + " has no module " + name)
+                path = os.path.dirname(spec.origin) if spec.submodule_search_locations else spec.origin
+                metadata = glob.glob(glob.escape(os.path.dirname(path)) + "/*-info")
+                for source in [path] + [one for one in metadata if os.path.basename(one).startswith((name + "-", "python_" + name + "-"))]:
+                    target = os.path.join(sys.argv[1], os.path.basename(source))
+                    if os.path.isfile(source): shutil.copy2(source, target)
+                    else: shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__"), ignore_dangling_symlinks=True)
+            """;
+
+    String name() {
+        return DefaultLayers.nameOf(runtime, version);
+    }
+
+    /**
+     * Builds the layer beside its place and then swaps it in, so a failure changes nothing.
+     *
+     * @param source the Python from which to copy boto3, or null to download it.
+     * @return the layer's directory.
+     */
+    Path build(final Path root, final List<String> packages, final String source)
+            throws IOException {
+        final Interpreter interpreter = offer.find(runtime, version);
+        createReadable(root);
+        final Path draft = Files.createTempDirectory(root, "." + name() + "-");
+        try {
+            if (runtime == FunctionRuntime.PYTHON) {
+                python(
+                        interpreter,
+                        Files.createDirectory(draft.resolve("python")),
+                        packages,
+                        source);
+            } else if (runtime == FunctionRuntime.NODE) {
+                node(interpreter, Files.createDirectory(draft.resolve("nodejs")), packages);
+            } else {
+                ruby(
+                        interpreter,
+                        draft.resolve("ruby/gems/" + interpreter.version() + ".0"),
+                        packages);
+            }
+            try (Stream<Path> files = Files.walk(draft)) {
+                for (final Path file : files.filter(one -> !Files.isSymbolicLink(one)).toList()) {
+                    makeReadable(file);
+                }
+            }
+            final Path layer = root.resolve(name());
+            // Running sandboxes may still use the former layer, so it stays until the next build.
+            if (Files.exists(layer, LinkOption.NOFOLLOW_LINKS)) {
+                final Path former = root.resolve("." + name() + ".former");
+                FileTrees.delete(former);
+                Files.move(layer, former);
+            }
+            return Files.move(draft, layer);
+        } finally {
+            FileTrees.delete(draft);
+        }
+    }
+
+    private void python(
+            final Interpreter interpreter,
+            final Path target,
+            final List<String> packages,
+            final String source)
+            throws IOException {
+        if (source == null) {
+            run(
+                    List.of(
+                            interpreter.program(),
+                            "-m",
+                            "pip",
+                            "install",
+                            "--quiet",
+                            "--disable-pip-version-check",
+                            "--no-compile",
+                            "--target",
+                            target,
+                            "boto3"),
+                    packages,
+                    "; without pip or a package index, use --copy-from with a Python that has boto3");
+        } else {
+            run(List.of(source, "-c", COPY_BOTO, target), List.of(), "");
+        }
+        // Sandboxes cannot write bytecode, and compiling boto3 would cost each start a second.
+        for (final String one : version.isEmpty() ? offer.versions().keySet() : List.of(version)) {
+            try {
+                run(
+                        List.of(
+                                offer.find(runtime, one).program(),
+                                "-I",
+                                "-m",
+                                "compileall",
+                                "-qq",
+                                target),
+                        List.of(),
+                        "");
+            } catch (final InterruptedIOException interrupted) {
+                throw interrupted;
+            } catch (final IOException ignored) {
+                // Packages often contain files that some version cannot compile and never imports.
+            }
+        }
+    }
+
+    private static void node(
+            final Interpreter interpreter, final Path target, final List<String> packages)
+            throws IOException {
+        final Path beside = interpreter.program().resolveSibling("npm");
+        final List<Object> command =
+                new ArrayList<>(
+                        Files.exists(beside) && Files.isSymbolicLink(beside)
+                                ? List.of(interpreter.program(), beside)
+                                : List.of("npm"));
+        command.addAll(
+                List.of(
+                        "install",
+                        "--no-audit",
+                        "--no-fund",
+                        "--loglevel=error",
+                        "--prefix",
+                        target));
+        Stream.concat(SERVICES.stream().map("client-"::concat), MORE_OF_NODE.stream())
+                .map("@aws-sdk/"::concat)
+                .filter(name -> packages.stream().noneMatch(own -> own.startsWith(name + "@")))
+                .forEach(command::add);
+        run(command, packages, "");
+    }
+
+    private static void ruby(
+            final Interpreter interpreter, final Path target, final List<String> packages)
+            throws IOException {
+        final List<Object> command =
+                new ArrayList<>(
+                        List.of(
+                                interpreter.program(),
+                                "-rrubygems/gem_runner",
+                                "-e",
+                                "Gem::GemRunner.new.run(ARGV)",
+                                "install",
+                                "--no-document",
+                                "--install-dir",
+                                target));
+        Stream.concat(SERVICES.stream(), MORE_OF_RUBY.stream())
+                .map("aws-sdk-"::concat)
+                .forEach(command::add);
+        run(command, packages, "");
+    }
+
+    /** Runs an installer. If it fails, the exception has the last lines of its output. */
+    private static void run(
+            final List<Object> command, final List<String> packages, final String advice)
+            throws IOException {
+        final List<String> words =
+                Stream.concat(command.stream().map(Object::toString), packages.stream()).toList();
+        final Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+        try (InputStream output = process.getInputStream()) {
+            process.getOutputStream().close();
+            final List<String> lines =
+                    new String(output.readAllBytes(), UTF_8)
+                            .lines()
+                            .map(String::strip)
+                            .filter(line -> !line.isEmpty() && !line.contains("complete log"))
+                            .toList();
+            if (process.waitFor() != 0) {
+                throw new IOException(
+                        lines.isEmpty()
+                                ? words.get(0) + " failed without a message" + advice
+                                : String.join(
+                                                " | ",
+                                                lines.subList(
+                                                        Math.max(0, lines.size() - 4),
+                                                        lines.size()))
+                                        + advice);
+            }
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static void createReadable(final Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            createReadable(directory.getParent());
+            makeReadable(Files.createDirectory(directory));
+        }
+    }
+
+    /** Workers and functions run as other users, whatever the operator's umask is. */
+    private static void makeReadable(final Path file) throws IOException {
+        final boolean isEntered = Files.isDirectory(file) || Files.isExecutable(file);
+        Files.setPosixFilePermissions(
+                file, PosixFilePermissions.fromString(isEntered ? "rwxr-xr-x" : "rw-r--r--"));
+    }
+}

@@ -1,0 +1,70 @@
+package io.berth.ops.layers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.berth.code.FileTrees;
+import io.berth.ops.BerthCommand;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BuildDefaultCommandTest {
+    @TempDir private Path directory;
+
+    @Test
+    void shouldCopyAndCompileTheSdkAndKeepItWhenALaterBuildFails() throws IOException {
+        assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "python3 is not installed");
+        final Path site = directory.resolve("site");
+        for (final String name :
+                List.of("boto3", "botocore", "s3transfer", "jmespath", "dateutil", "urllib3")) {
+            Files.writeString(
+                    Files.createDirectories(site.resolve(name)).resolve("__init__.py"), "");
+        }
+        final Path six = Files.writeString(site.resolve("six.py"), "");
+        final Path python =
+                Files.writeString(
+                        directory.resolve("python"),
+                        "#!/bin/sh\nPYTHONPATH='" + site + "' exec /usr/bin/python3 -S \"$@\"");
+        assertTrue(python.toFile().setExecutable(true));
+        final Path root = directory.resolve("my layers");
+        final String[] build = {
+            "python", "--into", root.toString(), "--copy-from", python.toString()
+        };
+
+        assertTrue(berth(build).endsWith("python: " + root.resolve("python") + "\nexit 0"));
+        assertTrue(Files.isDirectory(root.resolve("python/python/boto3/__pycache__")));
+
+        Files.delete(six);
+        final String failed = berth(build);
+        assertTrue(failed.endsWith("has no module six\nexit 1"), failed);
+        assertEquals(List.of(root.resolve("python")), FileTrees.list(root));
+        assertTrue(Files.exists(root.resolve("python/python/six.py")));
+    }
+
+    @Test
+    void shouldRefuseARuntimeForWhichLambdaIncludesNoSdk() {
+        final String said = berth("java21", "--into", directory.toString());
+        assertTrue(said.contains("RUNTIME must be python, node or ruby, not 'java21'"), said);
+    }
+
+    private static String berth(final String... arguments) {
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        final PrintStream out = new PrintStream(said, true, UTF_8);
+        final int code =
+                BerthCommand.execute(
+                        out,
+                        out,
+                        Stream.concat(Stream.of("layers", "build-default"), Stream.of(arguments))
+                                .toArray(String[]::new));
+        return said.toString(UTF_8) + "exit " + code;
+    }
+}
