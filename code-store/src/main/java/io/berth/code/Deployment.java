@@ -46,6 +46,7 @@ public final class Deployment {
             throw new IllegalArgumentException("the manifest names another tenant or archive");
         }
         final String labels = labels(settings, choice.labels().stream());
+        manifest.checkSizeWithLayers(archive);
         if (archive != null) {
             nodes.put(settings.tenant(), archive);
         }
