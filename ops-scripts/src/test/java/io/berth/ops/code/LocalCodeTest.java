@@ -55,6 +55,12 @@ class LocalCodeTest {
                 "a.cjs:module.exports = { parse, handler } | | node a.handler",
                 "bootstrap:#!/bin/sh~;app.py:def handler(e, c): | | provided",
                 "p/m.py:;index.js:exports.handler = | p.m.go | python p.m.go",
+                "app.rb:def help(a)~end~def run(event:, context:) | | ruby app.run",
+                "a.rb:module Shop~  class Old~  end~  class Cart~    def self.add(event:, context:) | | ruby a.Shop::Cart.add",
+                "a.rb:def handler(event:, context:);b.py:def go(event, c): | | python b.go",
+                "lib/a.rb:;b.txt: | lib/a.Cart.add | ruby lib/a.Cart.add",
+                "main:\177ELF;helper:\177ELF;LICENSE:text | | go main",
+                "bin/cart:\177ELF;b.txt: | bin/cart | go bin/cart",
                 "a/B.class: | a.B::go | java a.B::go"
             })
     void shouldFindTheHandlerInADirectoryAndInAZipOfItsFolder(

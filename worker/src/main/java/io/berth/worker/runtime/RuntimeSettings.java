@@ -5,10 +5,12 @@ import io.berth.code.RuntimeLabels;
 import io.berth.config.ProcessProperties;
 import io.berth.wire.LabelText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,11 @@ public record RuntimeSettings(Map<FunctionRuntime, Offer> offers, DefaultLayers 
             System.getProperty("os.arch")
                     .replace("amd64", RuntimeLabels.X86)
                     .replace("aarch64", RuntimeLabels.ARM);
+
+    /** The labels of versions that Lambda never had, which few functions name. */
+    private static final Pattern NOT_AT_LAMBDA =
+            Pattern.compile(
+                    ".*(ruby3\\.[01]|nodejs\\d*[13579]\\.x|java(9|1[02345689]|2[0234678]))");
 
     /** Reads the settings, and looks for interpreters. */
     public static RuntimeSettings read(final ProcessProperties properties) {
@@ -86,7 +93,7 @@ public record RuntimeSettings(Map<FunctionRuntime, Offer> offers, DefaultLayers 
                 .toList();
     }
 
-    /** Returns the architecture, then a version of each runtime in turn. */
+    /** Returns the architecture, then a version of each runtime in turn, Lambda's first. */
     private List<String> preferredLabels() {
         final List<String> labels = new ArrayList<>();
         if (!offers.isEmpty()) {
@@ -101,6 +108,7 @@ public record RuntimeSettings(Map<FunctionRuntime, Offer> offers, DefaultLayers 
                         .ifPresent(labels::add);
             }
         }
+        labels.sort(Comparator.comparing(NOT_AT_LAMBDA.asMatchPredicate()::test));
         return labels;
     }
 

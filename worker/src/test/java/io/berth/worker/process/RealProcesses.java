@@ -9,7 +9,9 @@ import com.amazonaws.services.lambda.runtime.Context;
 import com.amazonaws.services.lambda.runtime.RequestStreamHandler;
 import io.berth.code.CodeSource;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.Layer;
 import io.berth.code.Manifest;
+import io.berth.code.SandboxOptions;
 import io.berth.config.ProcessProperties;
 import io.berth.control.Sha256;
 import io.berth.schemas.protocol.SandboxKind;
@@ -43,7 +45,7 @@ abstract class RealProcesses implements CodeSource {
     Path directory;
     ProcessSandboxes processes;
     private final Map<FunctionRuntime, Boolean> working = new HashMap<>();
-    private ProcessSettings settings;
+    ProcessSettings settings;
     private FunctionLogs logs;
 
     /** The probe in each of the ways in which a function can run. */
@@ -55,7 +57,8 @@ abstract class RealProcesses implements CodeSource {
         JAVA,
         ISOLATED,
         IN_WORKER,
-        GO_LIKE
+        GO_LIKE,
+        RUBY
     }
 
     @BeforeAll
@@ -117,6 +120,7 @@ abstract class RealProcesses implements CodeSource {
         }
         files.put("probe.py", resource("functions/probe.py"));
         files.put("probe.cjs", resource("functions/probe.cjs"));
+        files.put("probe.rb", resource("functions/probe.rb"));
         files.put("bootstrap", resource("functions/go_like.py"));
         assumeTrue(
                 probe != Probe.GO_LIKE || Files.exists(Path.of("/usr/bin/python3")),
@@ -129,6 +133,7 @@ abstract class RealProcesses implements CodeSource {
                             start(FunctionRuntime.NODE, "probe.streaming", files, slots);
                     case NODE_CALLBACK ->
                             start(FunctionRuntime.NODE, "probe.callback", files, slots);
+                    case RUBY -> start(FunctionRuntime.RUBY, "probe.handler", files, slots);
                     case JAVA -> start(FunctionRuntime.JAVA, java, files, slots);
                     case ISOLATED -> start(FunctionRuntime.HANDLER, java, files, slots);
                     case GO_LIKE -> start(FunctionRuntime.PROVIDED, "", files, slots);
@@ -157,6 +162,23 @@ abstract class RealProcesses implements CodeSource {
             final Map<String, byte[]> files,
             final int slots)
             throws IOException {
+        return start(
+                runtime,
+                handler,
+                files,
+                slots,
+                Map.of("COLOUR", "grün", "AWS_LAMBDA_FUNCTION_NAME", "forged"),
+                SandboxOptions.DEFAULTS);
+    }
+
+    Box start(
+            final FunctionRuntime runtime,
+            final String handler,
+            final Map<String, byte[]> files,
+            final int slots,
+            final Map<String, String> environment,
+            final SandboxOptions options)
+            throws IOException {
         assumeTrue(
                 working.computeIfAbsent(runtime, this::works),
                 runtime.text() + " is not installed, or does not run here");
@@ -168,9 +190,15 @@ abstract class RealProcesses implements CodeSource {
                         store(zip),
                         zip.length,
                         handler,
-                        Map.of("COLOUR", "grün", "AWS_LAMBDA_FUNCTION_NAME", "forged"),
-                        Map.of());
+                        environment,
+                        Map.of(),
+                        options);
         return driver.start(SandboxKind.PROCESS, "shop/" + store(manifest.toBytes()), slots);
+    }
+
+    Layer layer(final Map<String, byte[]> files) throws IOException {
+        final byte[] zip = zip(files);
+        return new Layer("shared", 1, store(zip), zip.length);
     }
 
     private boolean works(final FunctionRuntime runtime) {
@@ -193,7 +221,7 @@ abstract class RealProcesses implements CodeSource {
         return Files.write(directory.resolve(Sha256.of(content)), content).getFileName().toString();
     }
 
-    private static byte[] zip(final Map<String, byte[]> files) throws IOException {
+    static byte[] zip(final Map<String, byte[]> files) throws IOException {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (final Map.Entry<String, byte[]> file : files.entrySet()) {

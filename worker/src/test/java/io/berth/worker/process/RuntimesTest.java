@@ -92,7 +92,7 @@ class RuntimesTest extends RealProcesses {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PYTHON", "NODE", "JAVA", "ISOLATED", "IN_WORKER"})
+    @EnumSource(names = {"PYTHON", "NODE", "JAVA", "ISOLATED", "IN_WORKER", "RUBY"})
     void shouldLetCallsFinishBesideOneThatIsToEnd(final Probe probe) throws IOException {
         try (Box box = start(probe, 3)) {
             final Call hanging = box.call("hang");
@@ -218,6 +218,46 @@ class RuntimesTest extends RealProcesses {
     }
 
     @Test
+    void shouldKnowTheWaysOfRuby() throws IOException {
+        try (Box box = start(Probe.RUBY, 1)) {
+            assertEquals("{\"ü\":[1.5,null]}", box.send("\uFEFF{\"ü\": [1.5, null]}\r\n").text());
+            assertEquals("null", box.send("null").text());
+            assertEquals("raw", box.call("io").text());
+            assertEquals("Net::HTTP URI", box.call("loaded").word());
+            assertEquals(
+                    "the-id probe 7 arn:x Köln grün Root=1 true",
+                    box.call(
+                                    0,
+                                    "context",
+                                    TAIL.withInvokedArn("arn:x")
+                                            .withTraceId("Root=1")
+                                            .withClientContext("{\"custom\":{\"city\":\"Köln\"}}"))
+                            .word()
+                            .replaceFirst("(Root=1)\\S*", "$1"));
+            assertHas(box.call(0, "log", TAIL).tail(), " INFO the-id -- : noted\n");
+
+            final Call thrown = box.call("throw");
+            assertEquals("Function<ArgumentError>: as asked", thrown.reason());
+            assertTrue(
+                    thrown.error().matches(".*\"stackTrace\":\\[\"[^\"]*probe.rb:[^\"]*\"]}"),
+                    thrown.error());
+            assertHas(box.send("{} {").reason(), "Runtime<JSON::ParserError>: ");
+            assertHas(box.call("large").reason(), "Function.ResponseSizeTooLarge");
+
+            assertHas(box.call("misspell").reason(), "Function<NameError>: ");
+            box.awaitStopped();
+        }
+        try (Box box = start(Probe.RUBY, 2)) {
+            assertHas(box.call(0, "trace", TAIL.withTraceId("Root=2")).word(), "Root=2");
+        }
+        final String source =
+                "module A; class B; def self.h(event:, context:) event + 1 end end end";
+        try (Box box = start(FunctionRuntime.RUBY, "lib/f.A::B.h", "lib/f.rb", source).started()) {
+            assertEquals("2", box.send("1").text());
+        }
+    }
+
+    @Test
     void shouldKnowTheWaysOfNode() throws IOException {
         try (Box box = start(Probe.NODE_CALLBACK, 1)) {
             assertHas(box.call(0, "print", TAIL).tail(), "\tthe-id\tINFO\tafterwards\nEND");
@@ -269,6 +309,10 @@ class RuntimesTest extends RealProcesses {
         NODE     | f.h | f.js      | let let               | (f.js:1)
         NODE     | f.h | f.js      | exports.g = 1         | HandlerNotFound: f.h is undefined
         NODE     | g.h | f.js      | exports.h = 1         | Cannot find module 'g'
+        RUBY     | f.h | f.rb      | require 'absent'      | Init<LoadError>: cannot load such file -- absent
+        RUBY     | f   | f.rb      | 1                     | expected FILE.METHOD
+        GO       | m   | n         | text                  | the code has no file 'm'
+        GO       | m   | m         | _LAMBDA_SERVER_PORT   | rebuild it with aws-lambda-go 1.18
         HANDLER  | a.B | f.txt     | text                  | ClassNotFoundException: a.B
         JAVA     | a.B | f.txt     | text                  | the code has no class a.B
         PROVIDED | f   | f.sh      | true                  | no file 'bootstrap'

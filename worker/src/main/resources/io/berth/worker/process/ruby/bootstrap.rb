@@ -83,6 +83,43 @@ module BerthRuntime
     end
   end
 
+  # Gives each call its trace id in ENV. The C library never frees a variable's former values, and
+  # threads share them, so the process's real environment has the id only in the first calls.
+  module TraceId
+    NAME = "_X_AMZN_TRACE_ID"
+    @exports_left = SLOTS == 1 ? 10_000 : 0
+
+    class << self
+      def assign(id)
+        exported = (@exports_left -= 1) >= 0
+        ENV[NAME] = exported ? id : nil
+        holder.thread_variable_set(NAME, exported ? nil : id)
+      end
+
+      def hidden(name)
+        holder.thread_variable_get(NAME) if name == NAME
+      end
+
+      private
+
+      def holder
+        SLOTS == 1 ? Thread.main : Thread.current
+      end
+    end
+
+    def [](name)
+      super || TraceId.hidden(name)
+    end
+
+    def fetch(name, *)
+      name == NAME && self[name] || super
+    end
+
+    def key?(name)
+      super || !TraceId.hidden(name).nil?
+    end
+  end
+
   # Adds the request id to each line.
   class LogFormatter < Logger::Formatter
     def call(severity, time, program, message)
@@ -102,6 +139,7 @@ module BerthRuntime
     def main
       $stdout.sync = true
       Logger.prepend(ConsoleLogger)
+      ENV.singleton_class.prepend(TraceId)
       connection = Connection.new
       load_handler(connection)
       (SLOTS - 1).times { Thread.new { serve(Connection.new) }.abort_on_exception = true }
@@ -140,7 +178,7 @@ module BerthRuntime
         id = headers["lambda-runtime-aws-request-id"]
         $_global_aws_request_id = id
         Thread.current.thread_variable_set(:aws_request_id, id)
-        ENV["_X_AMZN_TRACE_ID"] = headers["lambda-runtime-trace-id"] if SLOTS == 1
+        TraceId.assign(headers["lambda-runtime-trace-id"])
         answer(connection, "invocation/#{id}", headers, payload)
       end
     end
