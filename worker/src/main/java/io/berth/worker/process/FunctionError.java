@@ -3,6 +3,7 @@ package io.berth.worker.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.berth.isolation.GuestEnd;
@@ -11,8 +12,10 @@ import io.berth.wire.ResultAttributes;
 import io.berth.wire.StartProblemText;
 import io.berth.worker.logs.JsonObject;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A function error in Lambda's format.
@@ -26,6 +29,10 @@ record FunctionError(String type, String message, byte[] body) {
     static final String TIMED_OUT = "Sandbox.Timedout";
 
     private static final int MOST_CHARS = 4_096;
+
+    private static final Pattern LOAD_FAILURE =
+            Pattern.compile(
+                    "ImportError|ModuleNotFoundError|LoadError|UnsupportedClassVersionError|UnsatisfiedLinkError|NODE_MODULE_VERSION|Cannot find (module|package)");
 
     /** Field names are not cached: Jackson would retain thousands of them, of any length. */
     private static final JsonFactory JSON =
@@ -119,6 +126,33 @@ record FunctionError(String type, String message, byte[] body) {
                     "signal: " + SIGNALS.getOrDefault(end.number(), Integer.toString(end.number()));
             case OUT_OF_MEMORY -> "signal: killed (out of memory: it has " + memoryMb + " MB)";
         };
+    }
+
+    /**
+     * Appends a remark to the message if a module failed to load, and keeps the other fields.
+     *
+     * @param remark names the runtime's requested and actual version, or is empty if they match.
+     */
+    FunctionError withVersions(final String remark) {
+        if (remark.isEmpty() || !LOAD_FAILURE.matcher(type + " " + message).find()) {
+            return this;
+        }
+        final StringWriter text = new StringWriter();
+        try (JsonParser json = JSON.createParser(new String(body, UTF_8));
+                JsonGenerator copy = JSON.createGenerator(text)) {
+            while (json.nextToken() != null) {
+                if (json.hasToken(JsonToken.VALUE_STRING)
+                        && json.getParsingContext().getNestingDepth() == 1
+                        && "errorMessage".equals(json.currentName())) {
+                    copy.writeString(json.getText() + remark);
+                } else {
+                    copy.copyCurrentEvent(json);
+                }
+            }
+        } catch (final IOException malformed) {
+            return this;
+        }
+        return posted(type, text.toString().getBytes(UTF_8));
     }
 
     boolean isTimeout() {

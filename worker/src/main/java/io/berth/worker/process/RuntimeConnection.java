@@ -317,7 +317,8 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
     }
 
     private FunctionError postedError() {
-        return FunctionError.posted(request.headers().get(ERROR_TYPE), body.toByteArray());
+        return FunctionError.posted(request.headers().get(ERROR_TYPE), body.toByteArray())
+                .withVersions(session.spec().remark());
     }
 
     private void answer(final RuntimeAnswer answer) {

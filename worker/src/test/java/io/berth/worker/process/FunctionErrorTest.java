@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FunctionErrorTest {
@@ -21,5 +22,18 @@ class FunctionErrorTest {
     private static long liveHeap() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    }
+
+    @Test
+    void shouldNameBothVersionsOnlyWhenAModuleFailsToLoad() {
+        final String json =
+                "{\"errorType\":\"%s\",\"errorMessage\":\"no%s\",\"cause\":{\"errorMessage\":\"x\"}}";
+        for (final String type : List.of("ImportError", "ValueError")) {
+            final FunctionError error =
+                    FunctionError.posted(null, json.formatted(type, "").getBytes(UTF_8));
+            assertEquals(
+                    json.formatted(type, type.equals("ImportError") ? " (3.12)" : ""),
+                    new String(error.withVersions(" (3.12)").body(), UTF_8));
+        }
     }
 }
