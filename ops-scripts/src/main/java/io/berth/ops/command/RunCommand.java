@@ -12,6 +12,7 @@ import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.logs.LogText;
+import io.berth.ops.logs.NodeErrors;
 import io.berth.ops.output.Errors;
 import io.berth.wire.NameText;
 import io.berth.wire.PayloadLimits;
@@ -226,6 +227,7 @@ public final class RunCommand extends ReportingCommand {
                         .invoke(function.tenant(), function.name(), bytes, deadline, false, 1);
         answer.logTail()
                 .lines()
+                .flatMap(line -> NodeErrors.unfold(line).stream())
                 .map(new LogText()::shorten)
                 .filter(Objects::nonNull)
                 .forEach(output::tell);

@@ -45,16 +45,21 @@ public final class LogPrinter {
         final String plain = COLOUR.matcher(line.text()).replaceAll("");
         final String idPrefix = line.requestId() + '\t';
         final boolean repeatsId = !line.requestId().isEmpty() && plain.startsWith(idPrefix);
-        final String text =
-                isTextOnly
-                        ? plain
-                        : shortener.shorten(repeatsId ? plain.substring(idPrefix.length()) : plain);
-        if (text != null) {
-            output.out()
-                    .println(
-                            PlainText.printable(
-                                    (isTextOnly ? "" : prefix(line)) + text.replace("\t", "    ")));
+        if (isTextOnly) {
+            show(plain);
+            return;
         }
+        for (final String part :
+                NodeErrors.unfold(repeatsId ? plain.substring(idPrefix.length()) : plain)) {
+            final String text = shortener.shorten(part);
+            if (text != null) {
+                show(prefix(line) + text);
+            }
+        }
+    }
+
+    private void show(final String text) {
+        output.out().println(PlainText.printable(text.replace("\t", "    ")));
     }
 
     private static String prefix(final LogLine line) {
