@@ -3,6 +3,8 @@
 
 const { once } = require("node:events");
 
+const { env } = process;
+
 /** @type {((value: unknown) => void) | undefined} */
 let meeting;
 
@@ -14,6 +16,10 @@ exports.handler = async (event, context) => {
   if (event === "hang") await new Promise(() => setInterval(() => {}, 1000));
   if (event === "meet") await (meeting ? meeting(0) : new Promise((met) => (meeting = met)));
   if (event === "trace") return process.env._X_AMZN_TRACE_ID;
+  if (event === "traces") {
+    const ofChild = require("node:child_process").execSync("printf %s $_X_AMZN_TRACE_ID");
+    return `${env._X_AMZN_TRACE_ID} ${ofChild} ${Object.hasOwn(env, "_X_AMZN_TRACE_ID")}`;
+  }
   if (event === "retrace") process.env._X_AMZN_TRACE_ID = "own";
   if (event === "large") return "x".repeat(7_000_000);
   if (event === "unsettled") await new Promise(() => {});

@@ -1,6 +1,7 @@
 package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -41,6 +42,8 @@ class BootstrapReadersTest {
 
     private static final List<String> LOOKALIKES =
             List.of("x", "7", "HTTP/1.1 200 OK", "Content-Length: 1");
+    private static final Path BOOTSTRAPS =
+            Path.of("src/main/resources/io/berth/worker/process").toAbsolutePath();
     private static final int PATIENCE_MS = 60_000;
 
     private final Random random = new Random(1);
@@ -101,6 +104,33 @@ class BootstrapReadersTest {
         }
     }
 
+    /** Each exported value would stay in memory, so later ones only look like variables. */
+    @Test
+    void shouldStopExportingTraceIdsThatNodeStillSees() throws IOException {
+        final int exported = 10_000;
+        try (ServerSocket api = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            api.setSoTimeout(PATIENCE_MS);
+            final Process process = start("node", 1, api.getLocalPort());
+            try (Socket runtime = api.accept()) {
+                runtime.setSoTimeout(PATIENCE_MS);
+                final BufferedReader in =
+                        new BufferedReader(new InputStreamReader(runtime.getInputStream(), UTF_8));
+                for (int i = 1; i <= exported + 2; i++) {
+                    final String asked = i < exported ? "\"trace\"" : "\"traces\"";
+                    runtime.getOutputStream().write(event(i, asked).getBytes(UTF_8));
+                    String line = in.readLine();
+                    while (!line.startsWith("\"")) {
+                        line = in.readLine();
+                    }
+                    final String more = i < exported ? "" : " Root=" + i + " " + (i == exported);
+                    assertEquals("Root=" + i + more, line.split("\"")[1]);
+                }
+            } finally {
+                process.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
     private static String event(final int id, final String body) {
         return String.join(
                 "\r\n",
@@ -109,6 +139,7 @@ class BootstrapReadersTest {
                 "Lambda-Runtime-Aws-Request-Id: " + id,
                 "Lambda-Runtime-Deadline-Ms: 0",
                 "Berth-Invocation-Id: 1",
+                "Lambda-Runtime-Trace-Id: Root=" + id,
                 "",
                 body);
     }
@@ -141,21 +172,14 @@ class BootstrapReadersTest {
         assumeTrue(
                 program.equals("java") || !HostPrograms.onPath(program).isEmpty(),
                 program + " is not installed");
-        for (final String file :
-                List.of(
-                        "functions/probe.py",
-                        "functions/probe.cjs",
-                        "io/berth/worker/process/berth_bootstrap.py",
-                        "io/berth/worker/process/bootstrap.cjs")) {
-            Files.write(
-                    directory.resolve(Path.of(file).getFileName()), RealProcesses.resource(file));
+        for (final String file : List.of("probe.py", "probe.cjs")) {
+            Files.write(directory.resolve(file), RealProcesses.resource("functions/" + file));
         }
         final ProcessBuilder command =
                 switch (program) {
                     case "python3" ->
-                            new ProcessBuilder(
-                                    program, "-c", "import berth_bootstrap as b; b.main()");
-                    case "node" -> new ProcessBuilder(program, "bootstrap.cjs");
+                            new ProcessBuilder(program, "-Bs", BOOTSTRAPS + "/python/bootstrap.py");
+                    case "node" -> new ProcessBuilder(program, BOOTSTRAPS + "/node/bootstrap.cjs");
                     default -> RealProcesses.isolatedProbe();
                 };
         command.environment()

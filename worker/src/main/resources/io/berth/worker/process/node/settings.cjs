@@ -1,0 +1,20 @@
+// What the environment says about the way to run the function.
+"use strict";
+
+const { env } = process;
+// The version that the function was written for counts, even if another one runs it.
+const runtimes = `${env._BERTH_RUNTIME} ${env.AWS_EXECUTION_ENV}`;
+const version = /nodejs(\d+)/.exec(runtimes)?.[1] ?? process.versions.node;
+const callsAtOnce = Number(env.AWS_LAMBDA_MAX_CONCURRENCY ?? 1);
+const isLegacy = env._BERTH_LEGACY === "1";
+delete env._BERTH_LEGACY;
+delete env._BERTH_RUNTIME;
+
+module.exports = {
+  callsAtOnce,
+  isConcurrent: callsAtOnce > 1,
+  /** The code was deployed with Berth 0.1 or 0.2. */
+  isLegacy,
+  /** Lambda would use version 4 of its runtime client, not version 3. */
+  isClient4: !isLegacy && (parseInt(version) >= 24 || callsAtOnce > 1),
+};
