@@ -7,6 +7,7 @@ import io.berth.isolation.LauncherCpu;
 import io.berth.isolation.Launchers;
 import io.berth.worker.extension.Telemetry;
 import io.berth.worker.load.ProcessHost;
+import io.berth.worker.runtime.PythonBytecode;
 import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
@@ -34,6 +35,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private final Supplier<CodeSource> source;
     private final Consumer<String> log;
     private final Runtimes runtimes;
+    private final PythonBytecode bytecode;
     private final SandboxDirectory directory;
     private final HostCheck check;
 
@@ -78,6 +80,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         this.source = source;
         this.log = log;
         runtimes = new Runtimes(settings.runtimes(), settings::makeDirectory);
+        bytecode = new PythonBytecode(log);
         directory = new SandboxDirectory(settings);
         check =
                 new HostCheck(
@@ -135,6 +138,10 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     /** Completes with the event loop of the Runtime API, when the first sandbox starts. */
     public CompletionStage<EventLoop> eventLoop() {
         return eventLoop;
+    }
+
+    PythonBytecode bytecode() {
+        return bytecode;
     }
 
     Runtimes runtimes() {
