@@ -204,6 +204,12 @@ final class ConcurrencyRoutes {
                 .put("LastModified", since);
     }
 
+    private long layerBytes(final String tenant) {
+        return catalog.layers.use(layers -> layers.list(tenant)).stream()
+                .mapToLong(version -> version.layer().archiveBytes())
+                .sum();
+    }
+
     private Response account(final Request request) {
         final FunctionLists.Usage usage = lists.usage(request.tenant());
         final long limit =
@@ -218,7 +224,7 @@ final class ConcurrencyRoutes {
                 .put("ConcurrentExecutions", limit)
                 .put("UnreservedConcurrentExecutions", Math.max(0, limit - usage.reserved()));
         answer.putObject("AccountUsage")
-                .put("TotalCodeSize", usage.codeBytes())
+                .put("TotalCodeSize", usage.codeBytes() + layerBytes(request.tenant()))
                 .put("FunctionCount", usage.functions());
         return Response.json(200, answer);
     }

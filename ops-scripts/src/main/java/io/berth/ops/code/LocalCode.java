@@ -32,15 +32,19 @@ public final class LocalCode implements AutoCloseable {
     /**
      * Packs the code, and detects the runtime or handler if it is null in {@code given}.
      *
+     * @param hasLayers whether the function has layers, which may hold its handler or bootstrap.
      * @param notes receives warnings for the user.
      * @throws UserError if the path is not usable as function code.
      */
     public static LocalCode of(
-            final Path path, final EntryPoint given, final Consumer<String> notes) {
+            final Path path,
+            final EntryPoint given,
+            final boolean hasLayers,
+            final Consumer<String> notes) {
         LocalCode code = null;
         try {
             code = new LocalCode();
-            code.load(built(path), given, notes);
+            code.load(built(path), given, hasLayers, notes);
             return code;
         } catch (final IOException | BadCode ex) {
             if (code != null) {
@@ -87,7 +91,11 @@ public final class LocalCode implements AutoCloseable {
                                                 + (isMaven ? "mvn package" : "gradle build")));
     }
 
-    private void load(final Path path, final EntryPoint given, final Consumer<String> notes)
+    private void load(
+            final Path path,
+            final EntryPoint given,
+            final boolean hasLayers,
+            final Consumer<String> notes)
             throws IOException {
         final Path zip = scratch.resolve("code.zip");
         // Clean up after Ctrl-C. The JVM deletes these in reverse order.
@@ -114,6 +122,9 @@ public final class LocalCode implements AutoCloseable {
             archive = new SourceTree(path).pack(zip);
         }
         entry = EntryPoints.complete(given, archive);
+        if (hasLayers && !entry.isIn(archive.names())) {
+            return;
+        }
         if (entry.runtime() == FunctionRuntime.PROVIDED) {
             checkBootstrap();
         } else if (!entry.isIn(archive.names())

@@ -91,7 +91,7 @@ final class FunctionChange implements AutoCloseable {
         declared = new DeclaredOptions(wanted.name(), former);
         options.applyTo(declared);
         if (code != null) {
-            local = LocalCode.of(code, entry, this::note);
+            local = LocalCode.of(code, entry, hasLayers(), this::note);
         } else if (wanted.kind() == SandboxKind.HANDLER) {
             final String[] parts = CodeContent.without(wanted.code()).split("#", 2);
             Checks.check(parts.length == 2, "--isolated needs --handler JAR#CLASS");
@@ -99,6 +99,7 @@ final class FunctionChange implements AutoCloseable {
                     LocalCode.of(
                             Path.of(parts[0]),
                             new EntryPoint(FunctionRuntime.HANDLER, parts[1]),
+                            hasLayers(),
                             this::note);
         } else {
             Checks.check(former != null, "--isolated needs --handler JAR#CLASS");
@@ -117,6 +118,11 @@ final class FunctionChange implements AutoCloseable {
                         entry.handler(),
                         environment,
                         former == null ? Map.of() : former.attributes());
+    }
+
+    private boolean hasLayers() {
+        return !(options.layers() == null ? declared.declared().layers() : options.layers())
+                .isEmpty();
     }
 
     /** Keeps the previous handler unless the runtime changes or a handler is given. */

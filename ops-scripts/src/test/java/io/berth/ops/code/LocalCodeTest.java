@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.code.FunctionRuntime;
 import io.berth.code.SourceTree;
 import io.berth.ops.UserError;
 import java.io.IOException;
@@ -38,9 +39,20 @@ class LocalCodeTest {
     }
 
     private String entry(final Path path, final String handler) {
-        try (LocalCode code = LocalCode.of(path, new EntryPoint(null, handler), notes::add)) {
+        try (LocalCode code =
+                LocalCode.of(path, new EntryPoint(null, handler), false, notes::add)) {
             return (code.entry().runtime().text() + ' ' + code.entry().handler()).strip();
         }
+    }
+
+    @Test
+    void shouldLeaveTheBootstrapToALayerOnlyIfThereIsOne() throws IOException {
+        final Path path = tree("index.php:<?php");
+        final EntryPoint given = new EntryPoint(FunctionRuntime.PROVIDED, "index.php");
+        try (LocalCode code = LocalCode.of(path, given, true, notes::add)) {
+            assertEquals(given, code.entry());
+        }
+        assertThrows(UserError.class, () -> LocalCode.of(path, given, false, notes::add));
     }
 
     @ParameterizedTest
