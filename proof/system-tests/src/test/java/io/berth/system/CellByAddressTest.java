@@ -58,6 +58,9 @@ class CellByAddressTest {
                     Identity.loadOrMake(dir.resolve("worker")).publicKey());
             deploy("former");
             deploy("current");
+            final Path programs = Files.createDirectories(dir.resolve("layer/bin"));
+            Files.writeString(programs.resolve("tool"), "#!/bin/true");
+            ask("layers publish tools --code", programs.getParent());
             final Instant created = Instant.now();
             refuseAStranger();
             snapshotAndBackUp(hosts);
@@ -120,10 +123,11 @@ class CellByAddressTest {
         final File store = hosts.node(node).directory().resolve("data/code").toFile();
         Fleet.await(
                 LIMIT,
-                "manifest and archive of the current and the former code on node " + node,
+                "the document and zip of the layer, the current code and the former code on node "
+                        + node,
                 () ->
                         store.exists()
-                                && store.list((in, name) -> CodeKey.isFileName(name)).length == 4);
+                                && store.list((in, name) -> CodeKey.isFileName(name)).length == 6);
     }
 
     private void refuseAStranger() {
@@ -200,6 +204,7 @@ class CellByAddressTest {
         ask("cluster raise-epoch --epoch 2 --settle 0ms");
         awaitStatus("epoch        2");
         ask("functions describe kept");
+        ask("layers describe tools:1");
         awaitCode(hosts, 0);
         awaitStatus("keys: required");
         refuseAStranger();

@@ -20,14 +20,12 @@ import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.front.http.Json;
 import io.berth.ops.Await;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.system.Said;
 import io.berth.wire.Route;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -381,9 +379,7 @@ class ControlPlaneTest {
     void shouldShareLayersWithTheCommandLine(@TempDir final Path dir) throws Exception {
         final Path zip = Files.write(dir.resolve("layer.zip"), Base64.getDecoder().decode(ECHO));
 
-        assertEquals(
-                1,
-                layers(0, "publish", function, "--code", zip.toString()).path("version").asInt());
+        assertEquals(1, layers(0, "publish", function, "--code", zip).path("version").asInt());
         final URI location =
                 URI.create(
                         ask("GET /2018-10-31/layers/<f>/versions/1")
@@ -402,24 +398,19 @@ class ControlPlaneTest {
         layers(1, "delete", function + ":1");
         assertEquals(List.of("2"), layers(0, "list", function).findValuesAsText("version"));
 
-        layers(0, "publish", function + "/first", "--code", zip.toString());
+        layers(0, "publish", function + "/first", "--code", zip);
         assertTrue(layers(0, "list").findValuesAsText("tenant").contains(function));
     }
 
-    private static JsonNode layers(final int exitCode, final String... words) {
-        final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        final ByteArrayOutputStream err = new ByteArrayOutputStream();
-        final List<String> args = new ArrayList<>(List.of(words));
-        args.add(0, "layers");
-        args.addAll(List.of("--ingress", cell.cluster().ingress(), "--json"));
-        assertEquals(
-                exitCode,
-                BerthCommand.execute(
-                        new PrintStream(out, true, UTF_8),
-                        new PrintStream(err, true, UTF_8),
-                        args.toArray(String[]::new)),
-                err::toString);
-        return parse(out.toString(UTF_8));
+    private static JsonNode layers(
+            final int exitCode, final String subcommand, final Object... words) {
+        final Said said =
+                Said.run(
+                        "layers %s --json=- --ingress=%s"
+                                .formatted(subcommand, cell.cluster().ingress()),
+                        words);
+        assertEquals(exitCode, said.code(), said.err());
+        return parse(said.out());
     }
 
     @Test
