@@ -11,7 +11,7 @@ public final class LogText {
             Pattern.compile("^(\\[[A-Z]+]\\t)?\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z\\t[^\\t]*\\t");
     private static final Pattern BOOTSTRAP_FRAME =
             Pattern.compile(
-                    "\\s+at (?!.*/var/task/)(.*/bootstrap\\.cjs:\\d+:\\d+\\)?|io\\.berth\\.worker\\.(process|runtime)\\..*)");
+                    "\\s+at (?!.*/var/task/)(.*/(var/runtime|bootstrap-node[^/]*)/\\w+\\.cjs:\\d+:\\d+\\)?|io\\.berth\\.worker\\.(process|runtime)\\..*)");
     private static final Pattern RUNTIME_FRAME =
             Pattern.compile("\\s+at (.*[ (])?(node:\\S+|<anonymous>\\)|java\\.base/.*)");
 

@@ -34,7 +34,7 @@ class LogTextTest {
                         own,
                         "    at /w/bootstrap-node/bootstrap.cjs:301:24",
                         "    at new Promise (<anonymous>)",
-                        "    at Call.run (/w/bootstrap-node/bootstrap.cjs:238:15)",
+                        "    at Call.run (/var/runtime/call.cjs:238:15)",
                         "    at TCP.onStreamRead (node:internal/stream_base_commons:181:34)",
                         "next",
                         library));

@@ -63,10 +63,6 @@ final class Bootstraps {
 
     /** Copies the resources that a language's {@code files.txt} lists. */
     static void copyListed(final String language, final Path directory) throws IOException {
-        if (Bootstraps.class.getResource(RESOURCES + language + "/files.txt") == null) {
-            copySingle(language, directory);
-            return;
-        }
         final String names;
         try (InputStream list = open(RESOURCES + language + "/files.txt")) {
             names = new String(list.readAllBytes(), UTF_8);
@@ -74,13 +70,6 @@ final class Bootstraps {
         for (final String name : names.lines().filter(line -> !line.isBlank()).toList()) {
             copy(RESOURCES + language + "/" + name, directory.resolve(name));
         }
-    }
-
-    private static void copySingle(final String language, final Path directory) throws IOException {
-        final String name = language.equals("node") ? "bootstrap.cjs" : "berth_bootstrap.py";
-        copy(RESOURCES + name, directory.resolve(name));
-        Files.writeString(
-                directory.resolve("bootstrap.py"), "import berth_bootstrap as b; b.main()");
     }
 
     static void copyClasses(final Path directory, final Class<?>... types) throws IOException {

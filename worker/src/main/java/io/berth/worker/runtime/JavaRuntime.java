@@ -58,7 +58,11 @@ class JavaRuntime implements ManagedRuntime {
         }
         final Path release = (home.endsWith("jre") ? home.getParent() : home).resolve("release");
         if (!Files.exists(release)) {
-            return home.toString().matches(".*/java-(8|1\\.8)\\b.*") ? "8" : "";
+            // Java 8 is the last to have this jar, and does not know the option --version.
+            return Files.exists(release.resolveSibling("jre/lib/rt.jar"))
+                            || Files.exists(home.resolve("lib/rt.jar"))
+                    ? "8"
+                    : "";
         }
         return Files.readAllLines(release, ISO_8859_1).stream()
                 .filter(line -> line.startsWith("JAVA_VERSION="))
@@ -188,15 +192,14 @@ class JavaRuntime implements ManagedRuntime {
     /** Returns the start of the command, without options that the function sets itself. */
     static List<String> jvm(final Site site, final Interpreter interpreter) {
         final String java = interpreter.program().toString();
+        final String tmp = site.given("TMPDIR");
         // The JVM ignores TMPDIR. Without namespaces only the launcher knows it, so a shell reads
         // it.
         final List<String> command =
                 new ArrayList<>(
                         site.isIsolated()
                                 ? List.of(
-                                        java,
-                                        "-Djava.io.tmpdir="
-                                                + site.environment.getOrDefault("TMPDIR", "/tmp"))
+                                        java, "-Djava.io.tmpdir=" + (tmp.isEmpty() ? "/tmp" : tmp))
                                 : List.of(
                                         "/bin/sh",
                                         "-c",

@@ -43,10 +43,10 @@ class FunctionEnvironmentTest extends RealProcesses {
             """;
     private static final String DESCRIBE =
             """
-            import os, shutil, sys
+            import os, shutil, sys, tempfile
             def h(event, context):
                 first = all(os.path.samefile(shutil.which(name) or "/", sys.executable) for name in ("python", "python3"))
-                return dict(os.environ, version="%d.%d" % sys.version_info[:2], first=first)
+                return dict(os.environ, version="%d.%d" % sys.version_info[:2], first=first, usual=os.path.expanduser("~") + " " + tempfile.gettempdir())
             """;
 
     /** A handler by reflection, so that its class needs no other. */
@@ -99,6 +99,8 @@ class FunctionEnvironmentTest extends RealProcesses {
 
         assertEquals("own", seen.get("AWS_ACCESS_KEY_ID").asText());
         assertFalse(seen.has("AWS_SESSION_TOKEN") || seen.has("AWS_LAMBDA_LOG_FORMAT"));
+        assertFalse(seen.has("HOME") || seen.has("TMPDIR"), "Lambda sets neither");
+        assertEquals("/tmp /tmp 0", seen.get("usual").asText() + " " + seen.get("SHLVL").asText());
     }
 
     @Test
@@ -131,6 +133,8 @@ class FunctionEnvironmentTest extends RealProcesses {
         assertEquals(usual, legacy.get("version").asText());
         assertEquals("/var/task/lib", legacy.get("LD_LIBRARY_PATH").asText());
         assertFalse(legacy.has("AWS_SESSION_TOKEN"));
+        assertEquals("/tmp", legacy.get("TMPDIR").asText());
+        assertEquals("berth", legacy.get("AWS_SECRET_ACCESS_KEY").asText());
         awaitLogged("warning: the libraries in lib come before the system's");
         awaitLogged("warning: AWS_LAMBDA_EXEC_WRAPPER names /opt/absent, which does not exist");
     }
