@@ -40,6 +40,9 @@ final class ProcessRun {
     /** True if the error is a broken connection. A process exit replaces it as the better cause. */
     boolean isCut;
 
+    /** True if the runtime reported an error after its result, as it does before it exits. */
+    boolean isDying;
+
     /** Why the run was interrupted, or null if it was not. */
     FunctionError interruption;
 

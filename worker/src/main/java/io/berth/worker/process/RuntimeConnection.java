@@ -234,6 +234,9 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
     }
 
     private void beginPost(final ProcessRun run, final boolean isResult) {
+        if (run != null && !isResult && run.state == ProcessRun.State.ANSWERED) {
+            run.isDying = true;
+        }
         decided = answerWithoutReading(run, isResult);
         if (decided == null) {
             run.state = ProcessRun.State.POSTING;

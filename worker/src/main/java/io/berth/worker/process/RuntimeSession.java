@@ -380,6 +380,7 @@ final class RuntimeSession implements Extensions.Host {
             fail(withLastWords(FunctionError.ended(end, spec.memoryMb()), false));
         }
         if (state == State.SHUTTING_DOWN && shutdown != null) {
+            runs.runtimeExited();
             shutdown.runtimeExited();
         }
     }

@@ -47,6 +47,7 @@ final class SessionRuns {
     private final Deque<ProcessRun> queued = new ArrayDeque<>();
     private final Deque<ProcessRun> answered = new ArrayDeque<>();
     private final Deque<RuntimeConnection> waiting = new ArrayDeque<>();
+    private final List<Run> untilRuntimeExit = new ArrayList<>();
     private byte[] outputOfStart;
     private long idleSinceNs;
 
@@ -254,7 +255,9 @@ final class SessionRuns {
         for (final ProcessRun run : List.copyOf(answered)) {
             if (session.isReady()
                     && nowNs - run.answeredNs
-                            > (run.error == null ? RESULT_GRACE_NS : ERROR_GRACE_NS)) {
+                            > (run.error == null && !run.isDying
+                                    ? RESULT_GRACE_NS
+                                    : ERROR_GRACE_NS)) {
                 finish(run);
             }
         }
@@ -282,10 +285,21 @@ final class SessionRuns {
     /** Gives every run its outcome, because the sandbox shuts down. Their slots stay held. */
     void abort(final FunctionError cause) {
         for (final ProcessRun run : List.copyOf(runs.values())) {
-            if (abort(run, cause) && run.interruption == null) {
+            if (!abort(run, cause)) {
+                continue;
+            }
+            if (run.interruption == null) {
                 notices.runAnswered(run.run);
+            } else {
+                untilRuntimeExit.add(run.run);
             }
         }
+    }
+
+    /** Answers the callers of interrupted runs, which need not wait for the extensions. */
+    void runtimeExited() {
+        untilRuntimeExit.forEach(notices::runAnswered);
+        untilRuntimeExit.clear();
     }
 
     /** Returns whether the run has received its outcome only now. */

@@ -78,15 +78,17 @@ final class ResultIntake {
         return rest;
     }
 
-    /** Responds to the caller of a run that keeps its slot, unless the run was interrupted. */
+    /** Responds to the caller of a run that keeps its slot, unless that has been done. */
     void onAnswer(
             final long nowNs,
             final RunSlot slot,
             final long token,
             final boolean returned,
             final byte[] last) {
-        if (runs(slot, token) && slot.cause == RunSlot.Cause.NONE) {
+        if (runs(slot, token) && !slot.answered) {
+            final RunSlot.Cause interruption = slot.cause;
             supervisor.answered(nowNs, slot, returned, onLast(slot, token, returned, last));
+            slot.cause = interruption; // the timeout still applies after a result that is too large
         }
     }
 

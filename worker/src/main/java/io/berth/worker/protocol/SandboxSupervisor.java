@@ -213,8 +213,6 @@ final class SandboxSupervisor {
             final long nowNs, final RunSlot slot, final boolean returned, final byte[] result) {
         slot.outcome = endOf(slot.cause, returned);
         respond(nowNs, slot, slot.outcome, result);
-        slot.cause =
-                RunSlot.Cause.NONE; // the timeout applies after a result that is too large, too
     }
 
     private void respond(

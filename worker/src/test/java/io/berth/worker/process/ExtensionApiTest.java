@@ -174,14 +174,17 @@ class ExtensionApiTest extends PlayedSandbox {
     }
 
     @Test
-    void shouldEndATimedOutRunOnlyWithItsSandboxAndWithinASecond() {
+    void shouldAnswerATimedOutRunWhenItsRuntimeIsDeadAndEndItWithinASecond() {
         startWithAgent();
         ask(runtime, NEXT);
         final Call call = box.started().send(0, "1", TAIL, 0);
         call.interrupt();
-        elapse(995);
+        elapse(300);
         assertHas(read(agent), "\"shutdownReason\":\"timeout\"");
         assertFalse(call.isAnswered);
+        exit(0, 137);
+        elapse(695);
+        assertTrue(call.isAnswered && !call.isOver);
         elapse(5);
         assertTrue(call.isOver);
         assertHas(call.reason(), "Sandbox.Timedout");

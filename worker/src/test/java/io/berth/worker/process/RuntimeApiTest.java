@@ -135,6 +135,18 @@ class RuntimeApiTest extends PlayedSandbox {
     }
 
     @Test
+    void shouldKeepTheNextCallFromARuntimeThatReportsAnErrorAfterItsResult() {
+        final Call call = deliver();
+        ask(runtime, post(RESPONSE, "", "1") + post("invocation/the-id/error", "", "{}"));
+        pass(500);
+        assertFalse(call.isAnswered);
+        end.complete(new GuestEnd(GuestEnd.Cause.EXITED, 128));
+        pass(0);
+        assertEquals("1", call.text());
+        assertEquals("stopped", box.state);
+    }
+
+    @Test
     void shouldNeverTakeHalfAResponseForAResult() {
         final Call call = deliver();
         ask(runtime, CHUNKED + "\r\n4\r\nhalf\r\n");

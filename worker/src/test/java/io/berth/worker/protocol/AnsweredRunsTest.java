@@ -74,13 +74,14 @@ class AnsweredRunsTest {
     }
 
     @Test
-    void shouldIgnoreAnAnswerAfterTheTimeout() {
+    void shouldAnswerAnInterruptedRunAsTimedOut() {
         worker.sandbox(1).run(1, 10);
         worker.after(1_000);
         answer(10);
-        assertEquals(List.of(), worker.replies);
-        worker.ended(1, 10);
         assertEquals(List.of(result(10, RunEnd.TIMED_OUT)), worker.replies);
+        worker.ended(1, 10);
+        assertEquals(1, worker.replies.size());
+        assertEquals(WorkerEventKind.TIMED_OUT, worker.after(1).lastEvent().kind());
     }
 
     @Test
