@@ -6,6 +6,8 @@ const path = require("node:path");
 const { runtimeError } = require("./errors.cjs");
 const { isClient4, isLegacy } = require("./settings.cjs");
 
+/** @typedef {(url: string) => Promise<any>} Import */
+
 const ROOT = String(process.env.LAMBDA_TASK_ROOT);
 const ENDINGS = isLegacy ? [".js", ".mjs", ".cjs", "/index.js", ""] : ["", ".js", ".mjs", ".cjs"];
 
@@ -30,9 +32,10 @@ function isEsModule(file) {
 
 /**
  * @param {string} file
+ * @param {Import} importUrl
  * @returns {Promise<unknown[]>} the objects in which to look for the handler.
  */
-async function loadFile(file) {
+async function loadFile(file, importUrl) {
   const packages = (process.env.NODE_PATH ?? "")
     .split(":")
     .filter((directory) => /\/node_modules\/?$/.test(directory) && fs.existsSync(directory));
@@ -48,7 +51,7 @@ async function loadFile(file) {
     // Node has found the syntax of an ES module in a file that does not declare itself as one.
     if (Object(problem).code !== "ERR_REQUIRE_ASYNC_MODULE") throw problem;
   }
-  const exported = await import(require("node:url").pathToFileURL(file).href);
+  const exported = await importUrl(require("node:url").pathToFileURL(file).href);
   return isClient4 ? [exported, exported.default] : [exported];
 }
 
@@ -90,9 +93,10 @@ function candidates(directory, parts) {
 
 /**
  * @param {string} name such as dir/file.export.
+ * @param {Import} importUrl
  * @returns {Promise<Function>}
  */
-async function load(name) {
+async function load(name, importUrl) {
   const parts = path.basename(name).split(".");
   if (parts.length < 2) {
     throw runtimeError("MalformedHandlerName", `Bad handler '${name}': expected file.export`);
@@ -100,7 +104,7 @@ async function load(name) {
   let handler;
   try {
     for (const { file, keys } of candidates(path.resolve(ROOT, path.dirname(name)), parts)) {
-      for (const exported of await loadFile(file)) {
+      for (const exported of await loadFile(file, importUrl)) {
         handler = keys.reduce((object, key) => Object(object)[key], exported) || handler;
         if (typeof handler === "function") return handler;
       }
