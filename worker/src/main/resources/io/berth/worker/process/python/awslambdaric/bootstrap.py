@@ -14,7 +14,7 @@ from .lambda_runtime_marshaller import from_json, to_json
 from .trace_id import TraceVariable
 
 if TYPE_CHECKING:
-    from typing import Any, Callable
+    from typing import Any, Callable, NoReturn
 
     Handler = Callable[[Any, LambdaContext], Any]
 
@@ -171,6 +171,18 @@ def hooks() -> "list[object]":
 OWN_HOOKS = hooks()
 
 
+def fail_start(client: LambdaRuntimeClient, error: "dict[str, Any]") -> "NoReturn":
+    client.holds_back = True
+    client.post_init_error(error)
+    if hooks() != OWN_HOOKS:
+        # An agent sends its report at exit, but the worker ends the process once it has the error.
+        import atexit
+
+        atexit._run_exitfuncs()
+    client.send_now()
+    sys.exit(1)
+
+
 def run(handler: str, lambda_runtime_client: LambdaRuntimeClient) -> None:
     error = None
     try:
@@ -178,8 +190,7 @@ def run(handler: str, lambda_runtime_client: LambdaRuntimeClient) -> None:
     except Exception as problem:
         error = report(problem, "")
     if error is not None:
-        lambda_runtime_client.post_init_error(error)
-        sys.exit(1)
+        fail_start(lambda_runtime_client, error)
     # An agent may go on working after it has posted the result, which must not wait for that.
     LambdaRuntimeClient.holds_back = hooks() == OWN_HOOKS
     if CALLS_AT_ONCE > 1:
