@@ -79,7 +79,7 @@ def extend_search_path(code: str, layers: "list[str]") -> None:
         first = next((at for at, path in enumerate(sys.path) if path.endswith(archive)), 0)
     sys.path[first:first] = layers
     sys.path.insert(0, code)
-    for directory in code, *layers:
+    for directory in [code, *layers]:
         if ".pth/" in "/".join(os.listdir(directory)) + "/":
             import site
 
