@@ -147,6 +147,8 @@ final class RecordingApi implements AutoCloseable {
         headers.put(
                 "Lambda-Runtime-Invoked-Function-Arn",
                 "arn:aws:lambda:us-east-1:000000000000:function:sample");
+        // The worker sends this too, and bootstraps have a shortcut for its usual headers.
+        headers.put("Berth-Invocation-Id", "" + number);
         headers.put("Lambda-Runtime-Trace-Id", "Root=1-0-" + number + ";Sampled=0");
         headers.putAll(call.headers());
         headers.values().removeIf(String::isEmpty);
