@@ -410,7 +410,7 @@ final class RuntimeSession implements Extensions.Host {
         state = State.SHUTTING_DOWN;
         if (mayClose) {
             connections.stream()
-                    .filter(RuntimeConnection::isOfRuntime)
+                    .filter(connection -> !hasExtensions || connection.isOfRuntime())
                     .toList()
                     .forEach(RuntimeConnection::close);
         } else {

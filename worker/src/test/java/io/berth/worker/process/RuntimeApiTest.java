@@ -317,9 +317,10 @@ class RuntimeApiTest extends PlayedSandbox {
         isHandler = true;
         start();
         ask(runtime, NEXT);
+        final EmbeddedChannel notYetWaiting = connect();
         stop();
         pass(400);
-        assertFalse(runtime.isOpen() || end.isDone());
+        assertFalse(runtime.isOpen() || notYetWaiting.isOpen() || end.isDone());
         pass(200);
         assertEquals("stopped", box.state);
     }
