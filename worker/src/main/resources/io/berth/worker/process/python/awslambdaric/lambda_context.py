@@ -1,5 +1,6 @@
 """The second argument of a handler."""
 
+import os
 import time
 
 from . import ENVIRON, IS_LEGACY, TYPE_CHECKING
@@ -8,16 +9,8 @@ from .output import log_sink
 if TYPE_CHECKING:
     from typing import Any, Iterable
 
-VARIABLES = (
-    b"AWS_LAMBDA_LOG_GROUP_NAME",
-    b"AWS_LAMBDA_LOG_STREAM_NAME",
-    b"AWS_LAMBDA_FUNCTION_NAME",
-    b"AWS_LAMBDA_FUNCTION_MEMORY_SIZE",
-    b"AWS_LAMBDA_FUNCTION_VERSION",
-)
-
-# The values of the VARIABLES as bytes and as text. They are decoded again only if they change.
-known_values: "tuple[list[Any], list[Any]]" = [], []
+# The context's variables as bytes and as text. They are decoded again only if they change.
+known_values: "tuple[object, list[Any]]" = (), []
 
 
 def describe(value: object, fields: "Iterable[str]") -> str:
@@ -74,9 +67,16 @@ class LambdaContext:
         tenant_id: "str | None" = None,
     ) -> None:
         global known_values
-        values = [*map(ENVIRON._data.get, VARIABLES)]
+        variable = ENVIRON._data.get
+        values = (
+            variable(b"AWS_LAMBDA_LOG_GROUP_NAME"),
+            variable(b"AWS_LAMBDA_LOG_STREAM_NAME"),
+            variable(b"AWS_LAMBDA_FUNCTION_NAME"),
+            variable(b"AWS_LAMBDA_FUNCTION_MEMORY_SIZE"),
+            variable(b"AWS_LAMBDA_FUNCTION_VERSION"),
+        )
         if values != known_values[0]:
-            known_values = values, [ENVIRON.get(name.decode()) for name in VARIABLES]
+            known_values = values, [None if each is None else os.fsdecode(each) for each in values]
         self.aws_request_id = invoke_id
         (
             self.log_group_name,

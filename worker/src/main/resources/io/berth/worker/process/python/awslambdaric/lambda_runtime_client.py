@@ -117,16 +117,13 @@ class LambdaRuntimeClient:
         self._unsent = b""
 
     def wait_next_invocation(self) -> InvocationRequest:
-        return self._next_call()
-
-    def _next_call(self) -> InvocationRequest:
-        """Subclasses override this method, so that a patch of the public one applies to them."""
         worker = self._connection or self._connect()
         worker.send(self._unsent + NEXT)
         if self._unsent:
             self._unsent = b""
             worker.skip_answer()
-        return InvocationRequest(*worker.answer())
+        head, event = worker.answer()
+        return InvocationRequest(head, event)
 
     def post_invocation_result(
         self, invoke_id: str, result_data: "str | bytes", content_type: str = JSON

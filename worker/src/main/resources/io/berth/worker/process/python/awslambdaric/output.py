@@ -44,7 +44,7 @@ def install() -> None:
         from .threads import NamedLines
 
         lines: "Any" = NamedLines(sys.stdout)
-        sys.stdout = sys.stderr = lines
+        sys.stdout = sys.stderr = unbuffered[0] = unbuffered[1] = lines
         log_sink.write = lines.write
         return
     for number, name in (1, "stdout"), (2, "stderr"):

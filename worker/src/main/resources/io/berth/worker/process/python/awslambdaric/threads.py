@@ -5,10 +5,9 @@ import atexit
 import os
 from _queue import SimpleQueue
 
-from . import CALLS_AT_ONCE, ENVIRON, LOGS_JSON, TYPE_CHECKING, current
+from . import CALLS_AT_ONCE, ENVIRON, LOGS_JSON, TYPE_CHECKING, current, output
 from .bootstrap import report, serve
 from .lambda_runtime_client import NEXT, Connection, InvocationRequest, LambdaRuntimeClient
-from .output import leave
 from .trace_id import NAME
 
 if TYPE_CHECKING:
@@ -31,7 +30,7 @@ class NamedLines:
             self._stream.write(text)
             return len(text)
         request_id = current.call.invoke_id
-        *lines, current.begun = (getattr(current, "begun", "") + text).split("\n")
+        *lines, current.begun = (current.begun + text).split("\n")
         for line in lines:
             is_kept = request_id in line or LOGS_JSON and line.startswith("{")
             self._stream.write(f"{line}\n" if is_kept else f"{request_id}\t{line}\n")
@@ -125,11 +124,14 @@ class ThreadClient(LambdaRuntimeClient):
         self._is_new = True
         self._is_streaming = False
 
-    def _next_call(self) -> InvocationRequest:
+    def wait_next_invocation(self) -> InvocationRequest:
         shared = self._shared
         if self._is_new:  # it was started for an event that has already arrived
             self._is_new = False
+            current.begun = ""  # the line that this thread has not finished printing
         else:
+            if current.begun:
+                output.log_sink.write("\n")
             if self._is_streaming or len(self._unsent) > SHORT:
                 self.send_now()
                 self._is_streaming = False
@@ -159,7 +161,7 @@ def run_then_leave(loop: "Callable[..., None]", *arguments: object) -> None:
         try:
             atexit._run_exitfuncs()
         finally:
-            leave(status)
+            output.leave(status)
 
 
 def serve_several(address: str, handler: "Handler") -> None:
