@@ -40,7 +40,9 @@ async function loadFile(file, importUrl) {
     .split(":")
     .filter((directory) => /\/node_modules\/?$/.test(directory) && fs.existsSync(directory));
   const isModule = isEsModule(file);
-  if (packages.length > 0) require("./layers.cjs").openToImports(packages, isModule, ROOT);
+  if (packages.length > 0) {
+    require("./layers.cjs").openToImports(packages, isModule ? file : undefined, ROOT);
+  }
   try {
     if (!isModule) {
       const exported = require(file);

@@ -10,6 +10,8 @@ const { pathToFileURL } = require("node:url");
 
 /** An `import()` of anything but a built-in module, which may lead to a package. */
 const IMPORTS_PACKAGE = /\bimport\s*\((?!\s*["'`]node:)/;
+/** The same for the declarations of an ES module. */
+const DECLARES_IMPORT = /\b(import|from)\s*(["'](?!node:)|\/[*/])/;
 
 /** @type {string[]} */
 let directories = [];
@@ -48,10 +50,10 @@ function initialize(packages) {
 
 /**
  * @param {string[]} packages the directories named node_modules in NODE_PATH.
- * @param {boolean} isEsModule whether the handler's file is one.
+ * @param {string | undefined} esModule the handler's file, if it is an ES module.
  * @param {string} root the directory of the function's code.
  */
-function openToImports(packages, isEsModule, root) {
+function openToImports(packages, esModule, root) {
   if (directories.length > 0) return;
   initialize(packages);
   const { register, registerHooks, prototype } = Object(Module);
@@ -62,7 +64,8 @@ function openToImports(packages, isEsModule, root) {
     if (!isRegistered) register?.(pathToFileURL(__filename), { data: packages });
     isRegistered = true;
   };
-  if (isEsModule) return registerOnce();
+  const entry = esModule ? fs.readFileSync(esModule, "latin1") : "";
+  if (DECLARES_IMPORT.test(entry) || IMPORTS_PACKAGE.test(entry)) return registerOnce();
   const compile = prototype._compile;
   /** @type {(this: unknown, source: string, file: string, ...more: unknown[]) => unknown} */
   prototype._compile = function (source, file, ...more) {
