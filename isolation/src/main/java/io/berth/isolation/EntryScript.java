@@ -45,7 +45,6 @@ final class EntryScript {
             cd %s || exit 126
             unset OLDPWD
             export %s
-            [ -n "$PWD" ] || unset PWD
             exec %s
             """;
 

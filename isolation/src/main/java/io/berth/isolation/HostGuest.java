@@ -140,9 +140,6 @@ final class HostGuest implements Guest {
         environment.putAll(
                 parts.endpoints().variablesFor(spec.environment(), parts.network()::translate));
         environment.putAll(spec.environment());
-        // An empty value declines the default.
-        environment.remove("HOME", "");
-        environment.remove("TMPDIR", "");
         environment.put("AWS_LAMBDA_RUNTIME_API", port.runtimeApi());
         return environment;
     }

@@ -29,7 +29,7 @@ def fork() -> None:
 
 
 def fill_disk() -> None:
-    with open(os.path.join(os.environ.get("TMPDIR", "/tmp"), "full"), "wb") as file:
+    with open(os.path.join(os.environ["TMPDIR"], "full"), "wb") as file:
         for _ in range(600):
             file.write(bytes(1 << 20))
 

@@ -1,6 +1,5 @@
 package io.berth.worker.runtime;
 
-import io.berth.code.FunctionRuntime;
 import io.berth.code.LogSettings;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;
@@ -74,8 +73,7 @@ final class LambdaEnvironment {
     static void fill(final Site site, final List<String> programs, final List<String> libraries) {
         final Map<String, String> all = site.environment;
         if (!site.isLegacy()) {
-            addDummyKey(site);
-            matchLambdasShell(site);
+            addDummyToken(site);
         }
         DEFAULTS.forEach(all::putIfAbsent);
         all.putIfAbsent("LANG", site.isLegacy() ? PLAIN_LOCALE : LOCALE);
@@ -96,35 +94,16 @@ final class LambdaEnvironment {
     }
 
     /** A dummy token would invalidate a function's own key. */
-    private static void addDummyKey(final Site site) {
+    private static void addDummyToken(final Site site) {
         final Map<String, String> all = site.environment;
         if (all.containsKey(KEY_ID) || all.containsKey(SECRET)) {
             return;
         }
-        all.put(KEY_ID, "berth");
-        all.put(SECRET, "dummy-secret-key");
         all.putIfAbsent("AWS_SESSION_TOKEN", "dummy-session-token");
         // The first SDK for Java knew these names.
         if (site.manifest.options().runtimeName().matches("java(8.*|11)")) {
-            all.putIfAbsent("AWS_ACCESS_KEY", all.get(KEY_ID));
-            all.putIfAbsent("AWS_SECRET_KEY", all.get(SECRET));
-        }
-    }
-
-    /**
-     * Lambda starts only scripts through a shell. The launcher leaves out these empty variables.
-     */
-    private static void matchLambdasShell(final Site site) {
-        final FunctionRuntime runtime = site.manifest.runtime();
-        if (runtime.hasInterpreter() && runtime.offeredAs() != FunctionRuntime.JAVA) {
-            site.environment.putIfAbsent("SHLVL", "0");
-        } else {
-            site.environment.putIfAbsent("PWD", "");
-        }
-        // Without namespaces, these name the sandbox's private directory.
-        if (site.isIsolated()) {
-            site.environment.putIfAbsent("HOME", "");
-            site.environment.putIfAbsent("TMPDIR", "");
+            all.putIfAbsent("AWS_ACCESS_KEY", DEFAULTS.get(KEY_ID));
+            all.putIfAbsent("AWS_SECRET_KEY", DEFAULTS.get(SECRET));
         }
     }
 

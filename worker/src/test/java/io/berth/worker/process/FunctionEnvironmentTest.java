@@ -99,8 +99,8 @@ class FunctionEnvironmentTest extends RealProcesses {
 
         assertEquals("own", seen.get("AWS_ACCESS_KEY_ID").asText());
         assertFalse(seen.has("AWS_SESSION_TOKEN") || seen.has("AWS_LAMBDA_LOG_FORMAT"));
-        assertFalse(seen.has("HOME") || seen.has("TMPDIR"), "Lambda sets neither");
-        assertEquals("/tmp /tmp 0", seen.get("usual").asText() + " " + seen.get("SHLVL").asText());
+        assertEquals("/tmp /tmp", seen.get("HOME").asText() + " " + seen.get("TMPDIR").asText());
+        assertEquals("/tmp /tmp", seen.get("usual").asText());
     }
 
     @Test
