@@ -149,7 +149,7 @@ final class GuestFiles {
         for (final Path path : new TreeSet<>(spec.readOnly())) {
             show(path, entries);
         }
-        if (!spec.keepsHostShell()) {
+        if (!spec.isLegacy()) {
             entries.addAll(bashAsShell);
         }
         entries.add(Entry.readOnly(Path.of(CODE), spec.code()));
@@ -157,7 +157,7 @@ final class GuestFiles {
             entries.add(Entry.readOnly(Path.of(RUNTIME), spec.runtime()));
         }
         showLayers(spec.layers(), entries);
-        for (final Map.Entry<String, String> file : etc(serial, user).entrySet()) {
+        for (final Map.Entry<String, String> file : etc(spec, serial, user).entrySet()) {
             final Path source =
                     Files.writeString(directory.resolve(file.getKey()), file.getValue());
             Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rw-r--r--"));
@@ -169,9 +169,7 @@ final class GuestFiles {
 
     /** Returns the shell that runs the {@link EntryScript}, as the guest sees it. */
     String entryShell(final GuestSpec spec) {
-        return spec.keepsHostShell() || bashAsShell.isEmpty()
-                ? Programs.SHELL
-                : HOST_SHELL.toString();
+        return spec.isLegacy() || bashAsShell.isEmpty() ? Programs.SHELL : HOST_SHELL.toString();
     }
 
     private static Entry tmp(final GuestSpec spec, final Path disk) {
@@ -258,7 +256,13 @@ final class GuestFiles {
                 .isPresent();
     }
 
-    private static Map<String, String> etc(final long serial, final long user) {
+    private static Map<String, String> etc(
+            final GuestSpec spec, final long serial, final long user) {
+        // Telemetry reaches an extension only at the sandbox's own address.
+        final String address =
+                spec.isLegacy() && spec.extensions().isEmpty()
+                        ? "127.0.0.1"
+                        : Family.IPV4.guest((int) (serial % Network.MAX_GUESTS));
         return Map.of(
                 "passwd",
                 USER + ":x:" + user + ":" + user + "::/tmp:/bin/sh\nroot:x:0:0::/root:/bin/false\n",
@@ -267,10 +271,7 @@ final class GuestFiles {
                 "nsswitch.conf",
                 "passwd: files\ngroup: files\nhosts: files dns\n",
                 "hosts",
-                "127.0.0.1 localhost\n%1$s %2$s %2$s.localdomain\n"
-                                .formatted(
-                                        Family.IPV4.guest((int) (serial % Network.MAX_GUESTS)),
-                                        HOST_NAME)
+                "127.0.0.1 localhost\n%1$s %2$s %2$s.localdomain\n".formatted(address, HOST_NAME)
                         + Family.IPV4.host
                         + " host.berth.internal\n"
                         + KernelFiles.read(Path.of("/etc/hosts"))

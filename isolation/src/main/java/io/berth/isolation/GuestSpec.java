@@ -21,7 +21,8 @@ import java.util.Map;
  * @param extensions programs that run beside the command, with paths as the guest sees them.
  * @param runtime the read-only content of /var/runtime, or null for none; see {@link
  *     Launcher#runtimePath}.
- * @param keepsHostShell whether /bin/sh stays the host's shell instead of becoming bash.
+ * @param isLegacy whether, as in release 0.2, /bin/sh is the host's shell instead of bash, and the
+ *     guest's host name resolves to loopback.
  */
 public record GuestSpec(
         List<String> command,
@@ -35,7 +36,7 @@ public record GuestSpec(
         int tmpMb,
         List<String> extensions,
         Path runtime,
-        boolean keepsHostShell) {
+        boolean isLegacy) {
     /** The size of /tmp that launchers prepare in advance, which is Lambda's default. */
     public static final int DEFAULT_TMP_MB = 512;
 

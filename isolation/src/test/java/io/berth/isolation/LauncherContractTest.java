@@ -265,10 +265,14 @@ class LauncherContractTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BUBBLEWRAP", "RUNC"})
-    void shouldHaveBashAsItsShellUnlessItKeepsTheHosts(final LauncherKind kind) throws IOException {
+    void shouldHaveBashAndItsOwnAddressUnlessItIsLegacy(final LauncherKind kind)
+            throws IOException {
         final Scripts scripts = scripts(kind);
         final List<String> command =
-                List.of("/bin/sh", "-c", "echo ${BASH_VERSION:+bash} $(ls /var/runtime)");
+                List.of(
+                        "/bin/sh",
+                        "-c",
+                        "echo ${BASH_VERSION:+bash} $(ls /var/runtime) $(grep -c '^127.0.0.1 sandbox' /etc/hosts)");
         final Path runtime =
                 Scripts.writable(scripts.code.resolveSibling("runtime/bootstrap"), "").getParent();
         for (final boolean keeps : List.of(false, true)) {
@@ -288,7 +292,8 @@ class LauncherContractTest {
                             keeps);
             final boolean isBash = !keeps || Path.of("/bin/sh").toRealPath().endsWith("bash");
             assertEquals(
-                    isBash ? "bash bootstrap" : "bootstrap", Scripts.outputOf(scripts.start(spec)));
+                    (isBash ? "bash bootstrap" : "bootstrap") + (keeps ? " 1" : " 0"),
+                    Scripts.outputOf(scripts.start(spec)));
         }
     }
 
