@@ -31,6 +31,15 @@ final class CodeUpload implements AutoCloseable {
 
     private Path file;
 
+    /** Returns Lambda's error for a request above {@link #MAX_BODY}. */
+    static LambdaError tooLarge(final String operation) {
+        return new LambdaError(
+                413,
+                "RequestEntityTooLargeException",
+                "Request must be smaller than %d bytes for the %s operation"
+                        .formatted(MAX_BODY, operation));
+    }
+
     Input read(final byte[] body) {
         try (JsonParser parser = Json.factory(LIMITS).createParser(body)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {

@@ -39,13 +39,17 @@ final class FunctionRoutes {
     }
 
     void addTo(final Routes routes) {
-        routes.addBlocking("POST", ALL, this::create).maxBody(CodeUpload.MAX_BODY);
+        routes.addBlocking("POST", ALL, this::create)
+                .maxBody(CodeUpload.MAX_BODY)
+                .whenTooLarge(() -> CodeUpload.tooLarge("CreateFunction"));
         routes.addBlocking("GET", ALL, lists::list);
         routes.addBlocking("GET", ONE, this::get);
         routes.addBlocking("DELETE", ONE, this::delete);
         routes.addBlocking("GET", ONE + "/configuration", this::configuration);
         routes.addBlocking("PUT", ONE + "/configuration", this::configure);
-        routes.addBlocking("PUT", ONE + "/code", this::updateCode).maxBody(CodeUpload.MAX_BODY);
+        routes.addBlocking("PUT", ONE + "/code", this::updateCode)
+                .maxBody(CodeUpload.MAX_BODY)
+                .whenTooLarge(() -> CodeUpload.tooLarge("UpdateFunctionCode"));
         routes.addBlocking("GET", ONE + "/code", this::download);
         routes.addBlocking("POST", ONE + "/versions", this::publish);
         routes.addBlocking("GET", ONE + "/versions", this::versions);
@@ -184,7 +188,12 @@ final class FunctionRoutes {
             // No version was created. Storing the notes again drops the unused description.
             catalog.change(name, function -> Catalog.Change.NOTES);
         }
-        return Response.json(201, whole(version));
+        final ObjectNode published = whole(version);
+        final Warnings warnings = new Warnings();
+        if (UnusedSettings.warnOfVersion(published, warnings)) {
+            published.put("StateReason", warnings.after("The version is published."));
+        }
+        return warnings.respond(201, published, version, log);
     }
 
     private static void checkCode(final String said, final String actual) {
@@ -302,6 +311,7 @@ final class FunctionRoutes {
             final String field,
             final String value,
             final Warnings warnings) {
+        UnusedSettings.warnOfVersion(configuration, warnings);
         return configuration
                 .put(field, value)
                 .put(field + "Reason", warnings.after("The function is being created."))

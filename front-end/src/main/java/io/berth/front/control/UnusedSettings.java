@@ -2,6 +2,7 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.http.LambdaError;
+import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,8 @@ import java.util.Set;
  */
 final class UnusedSettings {
     private static final String VPC = "VpcConfig";
+    private static final String NO_SNAP_START =
+            "SnapStart has no effect: use provisioned concurrency to avoid cold starts";
     private static final String ROLE =
             "arn:(aws[a-zA-Z-]*)?:iam::\\d{12}:role/?[a-zA-Z_0-9+=,.@\\-_/]+";
     private static final String[] REFUSED = {
@@ -87,14 +90,26 @@ final class UnusedSettings {
         }
     }
 
+    /**
+     * Warns, and returns true, if this is a published version, of which Lambda takes a snapshot.
+     */
+    static boolean warnOfVersion(final ObjectNode configuration, final Warnings warnings) {
+        final boolean wantsSnapshot =
+                configuration.at("/SnapStart/ApplyOn").asText().equals("PublishedVersions")
+                        && !configuration.path("Version").asText().equals(Qualifier.LATEST);
+        if (wantsSnapshot) {
+            warnings.add(NO_SNAP_START);
+        }
+        return wantsSnapshot;
+    }
+
     private static void takeSnapStart(
             final Input input, final ObjectNode kept, final Warnings warnings) {
         if (input.isSet("SnapStart")) {
             final String applyOn = input.object("SnapStart").require("ApplyOn").text("ApplyOn", 64);
             Input.oneOf(applyOn, "snapStart.applyOn", "PublishedVersions", "None");
             kept.putObject("SnapStart").put("ApplyOn", applyOn).put("OptimizationStatus", "Off");
-            warnings.add(
-                    "SnapStart has no effect: use provisioned concurrency to avoid cold starts");
+            warnings.addRoutine(NO_SNAP_START);
         } else if (input.has("SnapStart")) {
             kept.remove("SnapStart");
         }

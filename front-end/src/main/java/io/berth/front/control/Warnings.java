@@ -26,7 +26,7 @@ final class Warnings {
         prominent.add(printable(warning));
     }
 
-    /** Adds a warning that the client cannot avoid. It is left out of the state's reason. */
+    /** Adds a warning that is unavoidable or does not apply yet. The state's reason omits it. */
     void addRoutine(final String warning) {
         routine.add(printable(warning));
     }
@@ -50,6 +50,7 @@ final class Warnings {
             final Consumer<String> log) {
         final Response response = Response.json(status, body);
         Stream.concat(prominent.stream(), routine.stream())
+                .distinct()
                 .forEach(
                         warning -> {
                             response.header(HEADER, warning);

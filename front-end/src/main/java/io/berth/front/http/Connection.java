@@ -264,9 +264,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (owner == traffic.withoutTenant) {
             traffic.touchUnclaimed(channel);
         }
-        upload =
-                new Upload(
-                        account, request.route().maxBody(), HttpUtil.getContentLength(head, -1L));
+        upload = new Upload(account, request.route(), HttpUtil.getContentLength(head, -1L));
         if (HttpUtil.is100ContinueExpected(head)) {
             channel.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));

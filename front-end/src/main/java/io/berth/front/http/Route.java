@@ -1,6 +1,7 @@
 package io.berth.front.http;
 
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 /** An HTTP method and path pattern, with its handler and access rules. */
 public final class Route {
@@ -16,6 +17,10 @@ public final class Route {
     private final Routes.Handler handler;
     private Routes.Admission admission;
     private int maxBody = 1 << 20;
+    private Supplier<LambdaError> tooLarge =
+            () ->
+                    LambdaError.tooLarge(
+                            "Request must be at most " + maxBody + " bytes for this operation.");
     private boolean isOpen;
     private boolean needsTls = true;
     private boolean isForPage;
@@ -40,6 +45,12 @@ public final class Route {
     /** Sets the maximum size of a request body. The default is 1 MiB. */
     public Route maxBody(final int bytes) {
         maxBody = bytes;
+        return this;
+    }
+
+    /** Replaces the error for a body above the maximum size. */
+    public Route whenTooLarge(final Supplier<LambdaError> error) {
+        tooLarge = error;
         return this;
     }
 
@@ -107,6 +118,10 @@ public final class Route {
 
     LambdaError failure(final String why) {
         return runsFunction ? LambdaError.outcomeUnknown(why) : LambdaError.service(why);
+    }
+
+    LambdaError tooLarge() {
+        return tooLarge.get();
     }
 
     int maxBody() {

@@ -6,6 +6,7 @@ import java.util.Arrays;
 /** A request's body buffer, and the memory reserved for it until the handler completes. */
 final class Upload {
     private final Account account;
+    private final Route route;
     private final int maxLength;
     private final int expected;
     private byte[] bytes = {};
@@ -14,17 +15,17 @@ final class Upload {
     private int copied;
 
     /** {@code announced} is the request's Content-Length, or -1 if it has none. */
-    Upload(final Account account, final int maxLength, final long announced) {
+    Upload(final Account account, final Route route, final long announced) {
         this.account = account;
-        this.maxLength = maxLength;
+        this.route = route;
+        maxLength = route.maxBody();
         check(announced);
         expected = announced < 0 ? maxLength : (int) announced;
     }
 
     private void check(final long wanted) {
         if (wanted > maxLength) {
-            throw LambdaError.tooLarge(
-                    "Request must be at most " + maxLength + " bytes for this operation.");
+            throw route.tooLarge();
         }
     }
 

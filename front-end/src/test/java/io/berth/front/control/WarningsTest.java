@@ -2,6 +2,7 @@ package io.berth.front.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionSettings;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Json;
@@ -29,7 +30,6 @@ class WarningsTest {
                     """
                     {'VpcConfig':{'SubnetIds':['subnet-1']}} | VpcConfig has no effect: the function uses the network of its worker
                     {'TracingConfig':{'Mode':'Active'}} | TracingConfig has no effect: calls have a trace ID, but nothing is sent to X-Ray
-                    {'SnapStart':{'ApplyOn':'PublishedVersions'}} | SnapStart has no effect: use provisioned concurrency to avoid cold starts
                     {'LoggingConfig':{'ApplicationLogLevel':'WARN'}} | ApplicationLogLevel has no effect unless LogFormat is JSON
                     {'LoggingConfig':{'LogFormat':'JSON','SystemLogLevel':'FATAL'}} | SystemLogLevel is not one of [DEBUG, INFO, WARN], so INFO is used
                     {'Novelty':{'Size':3},'timeout':5} | these parameters have no effect: Novelty, timeout
@@ -37,6 +37,20 @@ class WarningsTest {
     void shouldSayWhatHasNoEffect(final String request, final String warning) throws IOException {
         take(request);
         assertEquals("Done. Warning: " + warning + '.', warnings.after("Done."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "$LATEST, PublishedVersions, false",
+        "1, None, false",
+        "1, PublishedVersions, true"
+    })
+    void shouldWarnOfSnapStartWhenAVersionIsPublished(
+            final String version, final String applyOn, final boolean warns) {
+        final ObjectNode configuration = Json.object().put("Version", version);
+        configuration.putObject("SnapStart").put("ApplyOn", applyOn);
+        UnusedSettings.warnOfVersion(configuration, warnings);
+        assertEquals(warns, warnings.after("").contains("SnapStart has no effect"));
     }
 
     @Test
