@@ -34,7 +34,7 @@ public final class CodeCache {
     private final long mostBytes;
     private final CodeSource source;
 
-    /** Limits concurrent loads, each of which keeps a zip on disk and its entry list in memory. */
+    /** Limits concurrent loads and merges, which need uncounted disk space and a list of files. */
     private final Semaphore loaders = new Semaphore(2, true);
 
     private final Object preparation = new Object();
@@ -333,7 +333,13 @@ public final class CodeCache {
     }
 
     private void merge(final List<Tree> parts, final Tree tree) throws IOException {
-        makeRoom(tree, LayerMerge.merge(parts.stream().map(part -> part.path).toList(), tree.path));
+        final List<Path> sources = parts.stream().map(part -> part.path).toList();
+        loaders.acquireUninterruptibly();
+        try {
+            makeRoom(tree, LayerMerge.merge(sources, tree.path));
+        } finally {
+            loaders.release();
+        }
     }
 
     private void compile(final Tree tree, final Compiler compiler) {

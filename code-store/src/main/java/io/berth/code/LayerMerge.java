@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Combines unpacked layers into one directory of hard links, as if they were unpacked over each
@@ -25,32 +22,34 @@ final class LayerMerge {
      * @return an upper bound for the disk space that this takes in addition to the sources.
      */
     static long merge(final List<Path> sources, final Path target) throws IOException {
-        final Path last = sources.get(sources.size() - 1);
-        if (Files.isSymbolicLink(last)) {
-            Files.createSymbolicLink(target, Files.readSymbolicLink(last));
-            return ZipLayout.BLOCK;
+        long bytes = 0;
+        // One layer at a time, because the names of all layers together could fill the heap.
+        for (final Path source : sources) {
+            bytes += overlay(source, target);
         }
-        if (!isDirectory(last)) {
-            Files.createLink(target, last);
+        return bytes;
+    }
+
+    private static long overlay(final Path source, final Path target) throws IOException {
+        if (!isDirectory(source)) {
+            FileTrees.delete(target);
+            if (Files.isSymbolicLink(source)) {
+                Files.createSymbolicLink(target, Files.readSymbolicLink(source));
+                return ZipLayout.BLOCK;
+            }
+            Files.createLink(target, source);
             return NAME_BYTES;
         }
-        final Map<Path, List<Path>> children = new HashMap<>();
-        for (final Path source : sources) {
-            if (isDirectory(source)) {
-                for (final Path child : FileTrees.list(source)) {
-                    children.computeIfAbsent(child.getFileName(), name -> new ArrayList<>())
-                            .add(child);
-                }
-            } else {
-                children.clear();
-            }
+        long bytes = 0;
+        if (!isDirectory(target)) {
+            Files.deleteIfExists(target);
+            FileTrees.createReadable(target);
+            bytes += ZipLayout.BLOCK;
         }
-        FileTrees.createReadable(target);
-        long bytes = ZipLayout.BLOCK;
-        for (final Map.Entry<Path, List<Path>> child : children.entrySet()) {
-            bytes += merge(child.getValue(), target.resolve(child.getKey()));
+        for (final Path child : FileTrees.list(source)) {
+            bytes += overlay(child, target.resolve(child.getFileName()));
         }
-        Files.setLastModifiedTime(target, Files.getLastModifiedTime(last));
+        Files.setLastModifiedTime(target, Files.getLastModifiedTime(source));
         return bytes;
     }
 

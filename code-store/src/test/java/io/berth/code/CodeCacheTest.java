@@ -139,6 +139,9 @@ class CodeCacheTest implements CodeSource {
                 filesOf(acquire(deploy("d", plain, linking, layer("lib/last"))).layers()));
         assertEquals(List.of("lib@", "one@", "own/file"), filesOf(shared));
         assertEquals(
+                List.of("lib/file", "lib/more", "one"),
+                filesOf(acquire(deploy("f", plain)).layers()));
+        assertEquals(
                 "layer tools:1: link 'up' leads out of the code, to ..: put a copy in its place",
                 assertThrows(IOException.class, () -> acquire(deploy("e", layer("f", "up -> .."))))
                         .getMessage());
