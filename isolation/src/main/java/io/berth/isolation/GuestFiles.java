@@ -210,7 +210,12 @@ final class GuestFiles {
                             : Entry.readOnly(target, source));
         } else if (!taken.contains(target)
                 && Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)) {
-            for (final Path child : KernelFiles.list(source)) {
+            // Each child is or becomes an entry, so the limit is exceeded before any is left out.
+            final List<Path> children;
+            try (Stream<Path> all = Files.list(source)) {
+                children = all.limit(MAX_ENTRIES + 1).toList();
+            }
+            for (final Path child : children) {
                 showAround(taken, child, target.resolve(child.getFileName()), entries);
                 if (entries.size() > MAX_ENTRIES) {
                     throw new IOException(

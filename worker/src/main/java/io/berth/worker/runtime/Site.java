@@ -4,6 +4,7 @@ import io.berth.code.CodeCache;
 import io.berth.code.Manifest;
 import io.berth.isolation.Launcher;
 import io.berth.worker.sandbox.SandboxSpec;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ final class Site {
 
     /** Memory that a JVM or Node needs in addition to its heap. */
     private static final int BESIDE_HEAP_MB = 64;
+
+    /** Bounds the work and the warnings of a start. Layers can have far more files than this. */
+    private static final int MAX_IN_EXTENSIONS = 100;
 
     final SandboxSpec spec;
     final Manifest manifest;
@@ -135,7 +139,7 @@ final class Site {
     /**
      * Returns the programs in {@code extensions} of the layers. A function's replace the default's.
      */
-    List<String> extensions() {
+    List<String> extensions() throws IOException, NoEntryPoint {
         final Map<String, String> byName = new TreeMap<>();
         if (defaultLayer != null && !isLegacy()) {
             addExtensions(defaultLayer, defaultLayer.toString(), byName);
@@ -147,8 +151,22 @@ final class Site {
     }
 
     private void addExtensions(
-            final Path layer, final String root, final Map<String, String> byName) {
-        for (final Path file : HostPrograms.list(layer.resolve("extensions"))) {
+            final Path layer, final String root, final Map<String, String> byName)
+            throws IOException, NoEntryPoint {
+        final Path directory = layer.resolve("extensions");
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        final List<Path> files;
+        try (Stream<Path> all = Files.list(directory)) {
+            files = all.limit(MAX_IN_EXTENSIONS + 1).toList();
+        }
+        if (files.size() > MAX_IN_EXTENSIONS) {
+            throw new NoEntryPoint(
+                    "%s/extensions has more than %d files: keep only the extensions' programs there"
+                            .formatted(root, MAX_IN_EXTENSIONS));
+        }
+        for (final Path file : files) {
             final String seen = root + "/extensions/" + file.getFileName();
             if (HostPrograms.isProgram(file)) {
                 byName.put(file.getFileName().toString(), seen);
@@ -172,14 +190,15 @@ final class Site {
         if (path.startsWith(TASK)) {
             return code.resolve(Path.of(TASK).relativize(path));
         }
+        // A default layer under the host's /opt covers the function's layers there.
+        if (defaultLayer != null && path.startsWith(defaultLayer)) {
+            return path;
+        }
         if (layers != null && path.startsWith(OPT)) {
             return layers.resolve(Path.of(OPT).relativize(path));
         }
         final boolean isVisible =
-                !isIsolated()
-                        || path.startsWith("/usr")
-                        || path.startsWith("/bin")
-                        || defaultLayer != null && path.startsWith(defaultLayer);
+                !isIsolated() || path.startsWith("/usr") || path.startsWith("/bin");
         return isVisible ? path : null;
     }
 

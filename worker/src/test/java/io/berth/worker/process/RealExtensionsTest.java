@@ -61,5 +61,10 @@ class RealExtensionsTest extends RealProcesses {
         assertHas(
                 startWith(files).problem().text(),
                 "Extension.TooManyExtensions: /opt/extensions has 11 files");
+
+        for (int i = 10; i < 100; i++) {
+            files.put("extensions/" + i, new byte[1]);
+        }
+        assertHas(startWith(files).problem().text(), "/extensions has more than 100 files");
     }
 }
