@@ -16,6 +16,9 @@ public enum LogLevel {
 
     private static final byte[] KEY = "level".getBytes(ISO_8859_1);
 
+    /** The key with which Lambda's Python client, and so Berth's, logs an uncaught exception. */
+    private static final byte[] PYTHON_KEY = "log_level".getBytes(ISO_8859_1);
+
     /** Returns the level with this name in any case, or INFO, as Lambda does, if there is none. */
     public static LogLevel named(final String name) {
         return switch (name.toUpperCase(Locale.ROOT)) {
@@ -29,14 +32,16 @@ public enum LogLevel {
     }
 
     /**
-     * Returns the top-level field {@code level} of a line of JSON, and INFO for any other line. The
-     * line is only skimmed, because a parser would be slow on a flood of malformed lines.
+     * Returns the top-level field {@code level}, or else {@code log_level}, of a line of JSON, and
+     * INFO for any other line. The line is only skimmed, because a parser would be slow on a flood
+     * of malformed lines.
      */
     public static LogLevel ofLine(final byte[] line, final int length) {
         int at = skipSpace(line, 0, length);
         if (at == length || line[at] != '{') {
             return INFO;
         }
+        LogLevel fallback = INFO;
         for (int depth = 0; at < length; at++) {
             if (line[at] == '{' || line[at] == '[') {
                 depth++;
@@ -45,16 +50,17 @@ public enum LogLevel {
             } else if (line[at] == '"') {
                 final int end = endOfString(line, at, length);
                 final int colon = skipSpace(line, Math.min(length, end + 1), length);
-                if (depth == 1
-                        && colon < length
-                        && line[colon] == ':'
-                        && Arrays.equals(line, at + 1, end, KEY, 0, KEY.length)) {
+                final boolean isKey = depth == 1 && colon < length && line[colon] == ':';
+                if (isKey && Arrays.equals(line, at + 1, end, KEY, 0, KEY.length)) {
                     return valueAt(line, skipSpace(line, colon + 1, length), length);
+                }
+                if (isKey && Arrays.equals(line, at + 1, end, PYTHON_KEY, 0, PYTHON_KEY.length)) {
+                    fallback = valueAt(line, skipSpace(line, colon + 1, length), length);
                 }
                 at = end;
             }
         }
-        return INFO;
+        return fallback;
     }
 
     private static LogLevel valueAt(final byte[] line, final int at, final int length) {

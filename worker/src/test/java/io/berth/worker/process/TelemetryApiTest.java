@@ -267,4 +267,15 @@ class TelemetryApiTest extends PlayedSandbox {
                 tailAt("DEBUG", "DEBUG"));
         assertEquals(List.of("WARNING"), tailAt("WARN", "WARN"));
     }
+
+    @Test
+    void shouldKeepAnUncaughtPythonExceptionAtTheLevelError() {
+        final String exception = "{\"log_level\": \"ERROR\", \"errorType\": \"ValueError\"}\n";
+        logging = new LogSettings(true, "ERROR", "WARN", "");
+        start();
+        final Call call = deliver();
+        runtimeOutput.print(exception + "{\"log_level\": \"ERROR\", \"level\": \"INFO\"}\n");
+        ask(runtime, post(RESPONSE, "", "1") + NEXT);
+        assertEquals(exception, call.tail());
+    }
 }
