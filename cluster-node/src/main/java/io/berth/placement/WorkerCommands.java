@@ -217,6 +217,7 @@ public final class WorkerCommands {
         start.memoryMb = state.sandboxes.get(sandbox, SandboxTable.MEMORY_MB);
         start.sandboxSlots = state.sandboxes.isShared(sandbox) ? functions.perSandbox(function) : 1;
         start.kind = SandboxKind.get((short) functions.get(function, FunctionTable.KIND));
+        start.startTimeoutNs = state.settings.startTimeoutNs();
         start.isProvisioned = core.provisioned.isHeld(sandbox);
         start.functionName = functions.get(function, FunctionTable.NAME);
         start.code = functions.get(function, FunctionTable.CODE);

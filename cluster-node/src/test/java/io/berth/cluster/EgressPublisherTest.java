@@ -446,6 +446,7 @@ class EgressPublisherTest {
 
     @Test
     void shouldEncodeStartsAndStatus() {
+        publisher.onPeerVersion(SESSION, 3);
         say(
                 StartSandbox.class,
                 SESSION,
@@ -461,11 +462,13 @@ class EgressPublisherTest {
                 1,
                 SandboxKind.SYNTHETIC,
                 "name",
-                "");
+                "",
+                10);
         final StartSandboxDecoder start = decoded(new StartSandboxDecoder());
         assertEquals(3, start.commandNumber());
         assertEquals(8, start.startUpNs());
         assertEquals(9, start.memoryMb());
+        assertEquals(10, start.startTimeoutNs());
         assertEquals("name", start.name());
         assertEquals("", start.code());
         say(StatusReply.class, SESSION, 1, OutputArguments.STATUS);

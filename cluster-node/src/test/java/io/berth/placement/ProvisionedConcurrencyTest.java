@@ -80,6 +80,15 @@ class ProvisionedConcurrencyTest {
         assertEquals(false, lastOf(cell.out.only("startSandbox").args()));
     }
 
+    @Test
+    void shouldTellTheWorkerTheStartTimeout() {
+        cell.worker("w1");
+        cell.function(settings("f", 128, 3_000, 1));
+        cell.pass(1);
+        final Object[] fields = cell.out.only("startSandbox").args();
+        assertEquals(cell.machine.state().settings.startTimeoutNs(), fields[fields.length - 2]);
+    }
+
     private static Object lastOf(final Object[] fields) {
         return fields[fields.length - 1];
     }

@@ -158,6 +158,7 @@ public final class WorkerMessages {
         public SandboxKind kind;
         public String functionName;
         public String code;
+        public long startTimeoutNs;
         public boolean isProvisioned;
         private final StartSandboxEncoder encoder = new StartSandboxEncoder();
 
@@ -171,7 +172,7 @@ public final class WorkerMessages {
             digest.add(functionId).add(functionVersion).add(timeoutNs).add(startUpNs);
             digest.add(memoryMb).add(sandboxSlots).add(kind.value()).add(functionName).add(code);
             if (level >= 3) {
-                digest.add(isProvisioned);
+                digest.add(startTimeoutNs).add(isProvisioned);
             }
         }
 
@@ -190,6 +191,7 @@ public final class WorkerMessages {
                     .sandboxSlots(sandboxSlots)
                     .kind(kind)
                     .provisioned((short) (isProvisioned ? 1 : 0))
+                    .startTimeoutNs(startTimeoutNs)
                     .name(functionName)
                     .code(code)
                     .encodedLength();

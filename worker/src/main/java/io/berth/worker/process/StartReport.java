@@ -19,8 +19,8 @@ final class StartReport {
     /** The balancer's default start timeout, which is also Lambda's. */
     private static final long START_TIMEOUT_NS = 10 * SECOND;
 
-    /** A start that has taken this long is reported early, before the balancer gives up on it. */
-    private static final long REPORT_EARLY_NS = 8 * SECOND;
+    /** A slow start is reported this long before the balancer would give up on it. */
+    private static final long LEAD_NS = 2 * SECOND;
 
     /** Lambda allows a start without a call this long, or the function's timeout if longer. */
     private static final long LONGEST_START_NS = 130 * SECOND;
@@ -30,6 +30,10 @@ final class StartReport {
     private final RunLog log;
     private final EventLoop loop;
     private final long commandedNs;
+
+    /** At least the default, so that a lower start timeout remains a hard limit. */
+    private final long startTimeoutNs;
+
     private boolean isStarted;
     private boolean isStopRequested;
 
@@ -47,6 +51,7 @@ final class StartReport {
         this.log = log;
         this.loop = loop;
         commandedNs = loop.ticker().nanoTime() - preparedNs;
+        startTimeoutNs = Math.max(START_TIMEOUT_NS, spec.startTimeoutNs());
     }
 
     long elapsedNs() {
@@ -67,10 +72,10 @@ final class StartReport {
 
     /**
      * Lets a slow start continue within the timeout of its first call, by reporting the sandbox as
-     * started. In Lambda, too, this helps only if that timeout exceeds the start timeout.
+     * started. In Lambda, too, this helps only if that timeout exceeds 10 s.
      */
     void continueIfSlow() {
-        if (spec.timeoutNs() > START_TIMEOUT_NS && elapsedNs() >= REPORT_EARLY_NS) {
+        if (spec.timeoutNs() > START_TIMEOUT_NS && elapsedNs() >= startTimeoutNs - LEAD_NS) {
             started();
         }
     }
@@ -78,7 +83,7 @@ final class StartReport {
     /** Returns whether a start that the balancer no longer watches has taken too long. */
     boolean isOverdue() {
         return isStarted
-                && elapsedNs() > START_TIMEOUT_NS + Math.max(LONGEST_START_NS, spec.timeoutNs());
+                && elapsedNs() - startTimeoutNs > Math.max(LONGEST_START_NS, spec.timeoutNs());
     }
 
     /** Notes that the worker now expects a stop, even if the start fails. */

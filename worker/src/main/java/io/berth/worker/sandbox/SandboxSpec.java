@@ -7,6 +7,7 @@ import io.berth.schemas.protocol.StartSandboxDecoder;
  *
  * @param name the function's name, or {@code NAME:N} for a published version.
  * @param slots the number of concurrent calls that the sandbox accepts.
+ * @param startTimeoutNs the balancer's limit for the start; negative below feature level 3.
  * @param isProvisioned whether the sandbox counts towards provisioned concurrency.
  * @param mismatch how its interpreter or processor differs from the function's, or empty.
  */
@@ -19,6 +20,7 @@ public record SandboxSpec(
         long timeoutNs,
         String name,
         String code,
+        long startTimeoutNs,
         boolean isProvisioned,
         String mismatch) {
     static SandboxSpec of(final StartSandboxDecoder command) {
@@ -31,6 +33,7 @@ public record SandboxSpec(
                 command.timeoutNs(),
                 command.name(),
                 command.code(),
+                command.startTimeoutNs(),
                 command.provisioned() == 1,
                 "");
     }
@@ -46,6 +49,7 @@ public record SandboxSpec(
                 timeoutNs,
                 name,
                 code,
+                startTimeoutNs,
                 isProvisioned,
                 text);
     }

@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.schemas.protocol.StartSandboxDecoder;
+import io.berth.schemas.protocol.StartSandboxEncoder;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.load.LoadMeter;
@@ -33,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Assertions;
@@ -45,6 +48,7 @@ final class HostDriver implements SandboxListener {
 
     final SandboxHost host;
     long timeoutNs = LIMIT_NS;
+    long startTimeoutNs = StartSandboxDecoder.startTimeoutNsNullValue();
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final Semaphore news = new Semaphore(0);
     private final Map<Long, Box> boxes = new HashMap<>();
@@ -67,8 +71,12 @@ final class HostDriver implements SandboxListener {
     Box start(final SandboxKind kind, final String code, final int slots) {
         final Box box = new Box();
         boxes.put(box.id, box);
-        host.startSandbox(
-                Peers.startCommand(box.id, 9, 3, timeoutNs, 0, 512, slots, kind, "probe:7", code));
+        final StartSandboxDecoder command =
+                Peers.startCommand(box.id, 9, 3, timeoutNs, 0, 512, slots, kind, "probe:7", code);
+        new StartSandboxEncoder()
+                .wrap((MutableDirectBuffer) command.buffer(), command.offset())
+                .startTimeoutNs(startTimeoutNs);
+        host.startSandbox(command);
         return box;
     }
 

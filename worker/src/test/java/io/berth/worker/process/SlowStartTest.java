@@ -65,6 +65,26 @@ class SlowStartTest extends PlayedSandbox {
         assertTrue(end.isDone());
     }
 
+    @Test
+    void shouldUseARaisedStartTimeoutBeforeTheFirstCall() {
+        driver.startTimeoutNs = 300_000_000_000L;
+        start();
+        pass(297_900);
+        assertEquals("starting", box.state);
+        pass(100);
+        assertEquals("started", box.state);
+        pass(131_000);
+        assertFalse(end.isDone());
+    }
+
+    @Test
+    void shouldLeaveALoweredStartTimeoutToTheBalancer() {
+        driver.startTimeoutNs = 3_000_000_000L;
+        start();
+        pass(3_000);
+        assertEquals("starting", box.state);
+    }
+
     @ParameterizedTest
     @CsvSource({"true,120", "false,10"})
     void shouldLeaveALegacyFunctionOrAShortTimeoutToTheBalancer(
