@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,6 +64,9 @@ public final class CodeStore {
 
     /** The time of the last {@link #mark}. Files do not age between marks. */
     private long markedNs;
+
+    /** The newest document of each tenant that {@link #mark} could read. */
+    private volatile Map<String, CodeKey> readDocuments = Map.of();
 
     private final class Stored {
         private final Path path;
@@ -214,9 +218,20 @@ public final class CodeStore {
         for (final CodeKey root : ofFunctions) {
             mark(root, namedBy(root), missing);
         }
+        final Map<String, CodeKey> read = new HashMap<>();
         for (final CodeKey root : ofTenants) {
-            mark(root, namedByTenant(root), missing);
+            final List<CodeKey> named = namedByTenant(root);
+            mark(root, named, missing);
+            final CodeKey former = readDocuments.get(root.tenant());
+            if (named != null) {
+                read.put(root.tenant(), root);
+            } else if (former != null) {
+                // Until the new document arrives, the former one is the best list of its layers.
+                mark(former, namedByTenant(former), new HashSet<>());
+                read.put(root.tenant(), former);
+            }
         }
+        readDocuments = read;
         sweep(startNs);
         return missing;
     }

@@ -142,6 +142,28 @@ class CodeStoreTest {
     }
 
     @Test
+    void shouldKeepATenantsLayersWhileItsNewDocumentIsMissing() throws IOException {
+        final CodeKey layer = put((byte) 1);
+        final CodeKey former =
+                put(
+                        "{\"archive\":\"%s\"}"
+                                .formatted(layer.digest())
+                                .getBytes(StandardCharsets.UTF_8));
+        store.mark(List.of(), List.of(former));
+        final List<CodeKey> newer = List.of(key((byte) 2));
+        for (int i = 0; i < 2; i++) {
+            nowNs += CodeStore.GRACE_NS;
+            assertEquals(Set.copyOf(newer), store.mark(List.of(), newer));
+            assertHolds(layer, former);
+        }
+
+        put((byte) 2);
+        nowNs += CodeStore.GRACE_NS;
+        store.mark(List.of(), newer);
+        assertHolds(newer.get(0));
+    }
+
+    @Test
     void shouldMakeRoomOnlyOfWhatIsKnownToBeUnused() throws IOException {
         final CodeKey used = put((byte) 1);
         put((byte) 2);
