@@ -262,7 +262,11 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     }
 
     private void raiseLevel(final int featureLevel) {
+        final long preferredBefore = state.preferredLabels();
         state.raiseLevel(featureLevel);
+        if (state.preferredLabels() != preferredBefore) {
+            core.workerSessions.labelsBecamePreferred();
+        }
         if (state.level.isAtLeast(2)) {
             digest.add(featureLevel);
         }

@@ -172,9 +172,10 @@ public final class WorkerDrains {
         countAnew(worker);
     }
 
-    /** Recounts a disconnected worker's provisioned sandboxes after its drain state changed. */
+    /** Recounts a disconnected worker's labels and provisioned sandboxes when its drains change. */
     private void countAnew(final int worker) {
         if (workers.get(worker, WorkerTable.STATE) == WorkerState.DISCONNECTED.value()) {
+            core.workerSessions.indexLabels(worker);
             core.sweeps.add(worker, SweepKind.STOP_IDLE);
         }
     }

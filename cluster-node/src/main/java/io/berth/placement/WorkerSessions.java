@@ -227,9 +227,7 @@ public final class WorkerSessions {
             workers.set(worker, WorkerTable.ZONE, hello.zone());
         }
         workers.set(worker, WorkerTable.ENDPOINT, hello.endpoint());
-        state.workerLabels.remove(workers.get(worker, WorkerTable.LABELS));
         workers.set(worker, WorkerTable.LABELS, state.labels.bits(labelsOf(hello)));
-        state.workerLabels.add(workers.get(worker, WorkerTable.LABELS));
     }
 
     private String labelsOf(final WorkerHello hello) {
@@ -483,10 +481,6 @@ public final class WorkerSessions {
     private void bury(final int worker, final boolean isReleasedAtOnce) {
         if (workers.get(worker, WorkerTable.STATE) != DEAD) {
             core.observer.workerLost();
-            state.workerLabels.remove(workers.get(worker, WorkerTable.LABELS));
-            if ((workers.get(worker, WorkerTable.LABELS) & state.preferredLabels()) != 0) {
-                core.scheduler.capacityFreed(); // calls that waited for it may now go elsewhere
-            }
         }
         if (workers.get(worker, WorkerTable.STATE) == ACTIVE) {
             deactivate(worker, DEAD);
@@ -558,6 +552,26 @@ public final class WorkerSessions {
     private void setState(final int worker, final int newState) {
         state.fleet.workerChanged(workers.get(worker, WorkerTable.STATE), newState);
         workers.set(worker, WorkerTable.STATE, newState);
+        indexLabels(worker);
+    }
+
+    /**
+     * Lets calls that waited for the worker's preferred labels go elsewhere if it withdrew them.
+     */
+    void indexLabels(final int worker) {
+        if (state.indexLabels(worker)) {
+            core.scheduler.capacityFreed();
+        }
+    }
+
+    /** Retries waiting calls and recounts sandboxes, once, when labels stop being required. */
+    void labelsBecamePreferred() {
+        core.scheduler.capacityFreed();
+        for (int worker = 0; worker < workers.highWater(); worker++) {
+            if (workers.isLive(worker) && workers.get(worker, WorkerTable.STATE) != DEAD) {
+                core.sweeps.add(worker, SweepKind.BACK_IN_POOL);
+            }
+        }
     }
 
     private void wakeAt(final int worker, final long atNs) {

@@ -10,6 +10,7 @@ import io.berth.placement.message.OperatorPages.WorkerDescription;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DescribeFunction;
 import io.berth.placement.message.OperatorRequests.DrainWorker;
+import io.berth.placement.message.OperatorRequests.EvacuateZone;
 import io.berth.placement.message.OperatorRequests.ListWorkers;
 import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
 import io.berth.placement.state.CellIds;
@@ -17,6 +18,8 @@ import io.berth.placement.state.LabelNames;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LabelRulesTest {
     private final Cell cell = Cell.started();
@@ -294,6 +297,79 @@ class LabelRulesTest {
         assertEquals(other.id, cell.out.only("startSandbox").longArg(1));
         final long sandbox = other.startLast();
         assertEquals(sandbox, cell.out.last("placed").longArg(6));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drain", "evacuate", "disconnect and drain"})
+    void shouldUseAnotherVersionWhileThePreferredWorkerDrains(final String how) {
+        final Cell.Worker other = worker("w1", "runtime/python3.11");
+        final Cell.Worker preferred = cell.new Worker("w2", 1);
+        preferred.labels = "runtime/python3.12";
+        preferred.maxSandboxes = 1;
+        preferred.zone = 5;
+        preferred.hello(cell.newSession(), 1, 1024);
+        final long function = function("f", "runtime/python3.12");
+        invoke(function, Cell.MAY_WAIT);
+        preferred.startLast();
+        cell.out.clear();
+        invoke(function, Cell.MAY_WAIT);
+        if (how.startsWith("disconnect")) {
+            cell.machine.sessionClosed(cell.nowNs, preferred.session);
+        }
+        assertFalse(cell.out.has("startSandbox"));
+
+        cell.machine.receive(
+                cell.nowNs,
+                how.equals("evacuate")
+                        ? new EvacuateZone(Cell.ADMIN, 4, preferred.zone, 0)
+                        : new DrainWorker(Cell.ADMIN, 4, "w2", 0));
+        cell.check();
+        assertEquals(other.id, cell.out.only("startSandbox").longArg(1));
+    }
+
+    @Test
+    void shouldUseAnotherVersionIfThePreferredWorkerIsTooSmall() {
+        final Cell.Worker other = worker("w1", "");
+        final Cell.Worker small = cell.new Worker("w2", 1);
+        small.labels = "runtime/python3.12";
+        small.hello(cell.newSession(), 1, 64);
+        invoke(function("f", small.labels), Cell.MAY_WAIT);
+        assertEquals(other.id, cell.out.only("startSandbox").longArg(1));
+    }
+
+    @Test
+    void shouldKeepTheArchitectureWhenTheVersionIsMissing() {
+        final Cell.Worker arm = worker("w1", "runtime/arm64,runtime/nodejs22.x");
+        worker("w2", "runtime/x86_64,runtime/nodejs20.x");
+        for (int i = 0; i < 4; i++) {
+            invoke(function("f" + i, "runtime/arm64,runtime/nodejs20.x"), Cell.MAY_WAIT);
+            assertEquals(arm.id, cell.out.last("startSandbox").longArg(1));
+            arm.startLast();
+        }
+    }
+
+    @Test
+    void shouldServeWaitingCallsAndRecountSandboxesWhenTheLevelIsRaised() {
+        final Cell older = Cell.startedAtLevel(2);
+        final Cell.Worker worker = older.new Worker("w1", 1);
+        worker.labels = "runtime/python3.12";
+        worker.hello(older.newSession(), 1, 1024);
+        final long busy = older.function(FunctionMaker.named("f").labels(worker.labels).settings());
+        final long waiting =
+                older.function(FunctionMaker.named("g").labels("runtime/arm64").settings());
+        final Cell.Client caller = older.client();
+        caller.invoke(0, 1, busy, Cell.MAY_WAIT, 60_000);
+        worker.startLast();
+        worker.labels = "";
+        worker.applyAll();
+        worker.hello(older.newSession(), 2, 1024);
+        older.out.clear();
+        caller.invoke(1, 1, waiting, Cell.MAY_WAIT, 60_000);
+        assertFalse(older.out.has("startSandbox"));
+
+        older.machine.newTerm(older.nowNs, 2, 0, 3);
+        older.check();
+        assertEquals(worker.id, older.out.only("startSandbox").longArg(1));
     }
 
     @Test

@@ -50,7 +50,9 @@ import java.util.Random;
 final class RandomCommands {
     private static final long MS = 1_000_000L;
     private static final int SESSIONS = 40;
-    private static final String[] WORKER_LABELS = {"", "gpu", "gpu,ssd", "ssd,arch=arm"};
+    private static final String[] WORKER_LABELS = {
+        "", "gpu,runtime/v1", "gpu,ssd,runtime/arm64,runtime/v2", "ssd,arch=arm,runtime/arm64"
+    };
 
     /** One log entry. */
     interface Command {

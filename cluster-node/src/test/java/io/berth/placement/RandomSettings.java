@@ -10,7 +10,9 @@ import java.util.Random;
 /** Names, functions and policies that are small, so that each of them is met often. */
 final class RandomSettings {
     private static final long MS = 1_000_000L;
-    private static final String[] FUNCTION_LABELS = {"", "", "", "", "gpu", "ssd,gpu", "no one"};
+    private static final String[] FUNCTION_LABELS = {
+        "", "", "runtime/v1", "runtime/arm64,runtime/v2", "gpu", "ssd,gpu", "no one"
+    };
 
     private final Random random;
 

@@ -9,10 +9,10 @@ public final class RuntimeLabels {
     public static final String LEVEL = "runtime.level=3";
 
     /** Lambda's name for x86-64. */
-    public static final String X86 = "x86_64";
+    public static final String X86 = LabelText.X86;
 
     /** Lambda's name for 64-bit Arm. */
-    public static final String ARM = "arm64";
+    public static final String ARM = LabelText.ARM;
 
     private RuntimeLabels() {}
 

@@ -20,9 +20,20 @@ public final class LabelText {
      */
     public static final String PREFERRED = "runtime/";
 
+    /** Lambda's name for x86-64. */
+    public static final String X86 = "x86_64";
+
+    /** Lambda's name for 64-bit Arm. */
+    public static final String ARM = "arm64";
+
     private static final Pattern LABEL = Pattern.compile("[a-z0-9._=/-]{1,32}");
 
     private LabelText() {}
+
+    /** Returns whether this is the preferred label of an architecture. */
+    public static boolean isArchitecture(final String label) {
+        return label.equals(PREFERRED + X86) || label.equals(PREFERRED + ARM);
+    }
 
     public static boolean isValid(final String text) {
         if (text.isEmpty()) {

@@ -141,9 +141,7 @@ final class IndexRebuilder {
                 if (SweepKind.isRecount(workers.get(i, WorkerTable.SWEEP))) {
                     state.fleet.recountsChanged(1);
                 }
-                if (workers.get(i, WorkerTable.STATE) != WorkerState.DEAD.value()) {
-                    state.workerLabels.add(workers.get(i, WorkerTable.LABELS));
-                }
+                state.indexLabels(i);
                 if (workers.get(i, WorkerTable.RELEASE_AT_ONCE) == 0) {
                     state.workersByName.put(workers.get(i, WorkerTable.NAME), i);
                 }

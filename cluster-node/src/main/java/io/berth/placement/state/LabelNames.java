@@ -33,6 +33,9 @@ public final class LabelNames {
     /** The bits of the labels that begin with {@link LabelText#PREFERRED}. */
     private long preferred;
 
+    /** The bits of the preferred labels that name an architecture. */
+    private long architectures;
+
     public int size() {
         return names.size();
     }
@@ -46,11 +49,18 @@ public final class LabelNames {
         if (name.startsWith(LabelText.PREFERRED)) {
             preferred |= 1L << names.size();
         }
+        if (LabelText.isArchitecture(name)) {
+            architectures |= 1L << names.size();
+        }
         names.add(name);
     }
 
     long preferred() {
         return preferred;
+    }
+
+    long architectures() {
+        return architectures;
     }
 
     /**

@@ -174,7 +174,17 @@ public final class PlacementState {
     public final NameIndex workersByName = new NameIndex();
 
     public final LabelNames labels = new LabelNames();
-    public final LabelSets workerLabels = new LabelSets();
+
+    /** The labels of live workers, whatever their memory. */
+    final LabelSets workerLabels = new LabelSets();
+
+    /** The live workers that have preferred labels and do not drain. */
+    private final LabelSets attractingLabels = new LabelSets();
+
+    // The last result of soughtLabels, which a search needs again for every worker. Not state.
+    private long lastLabels;
+    private int lastMemoryMb;
+    private long lastSought;
 
     public final FeatureLevel level = new FeatureLevel();
 
@@ -336,7 +346,7 @@ public final class PlacementState {
     /** Returns whether any live worker, even an unavailable one, has the function's labels. */
     public boolean isLabelCarried(final int function) {
         final long required = requiredLabels(function);
-        return required == 0 || workerLabels.isCovered(required);
+        return required == 0 || workerLabels.isCovered(required, 0);
     }
 
     /**
@@ -353,12 +363,47 @@ public final class PlacementState {
     }
 
     /**
-     * Returns the labels for a new sandbox: also the preferred ones, while a live worker has them.
+     * Returns the labels for a new sandbox. These include the preferred ones, or else only the
+     * architecture, while a worker that does not drain has them and is large enough.
      */
     public long soughtLabels(final int function) {
         final long all = functions.get(function, FunctionTable.LABELS);
         final long required = requiredLabels(function);
-        return all == required || workerLabels.isCovered(all) ? all : required;
+        if (all == required) {
+            return all;
+        }
+        final int memoryMb = functions.get(function, FunctionTable.MEMORY_MB);
+        if (all != lastLabels || memoryMb != lastMemoryMb) {
+            lastLabels = all;
+            lastMemoryMb = memoryMb;
+            final long anyVersion = required | all & labels.architectures();
+            lastSought =
+                    attractingLabels.isCovered(all, memoryMb)
+                            ? all
+                            : attractingLabels.isCovered(anyVersion, memoryMb)
+                                    ? anyVersion
+                                    : required;
+        }
+        return lastSought;
+    }
+
+    /**
+     * Updates the label indexes after a change to the worker's state, drains, labels or memory.
+     *
+     * @return whether {@link #soughtLabels} may now admit more workers.
+     */
+    public boolean indexLabels(final int worker) {
+        final int current = workers.get(worker, WorkerTable.STATE);
+        final boolean isGone =
+                current == WorkerState.DEAD.value() || current == WorkerState.NONE.value();
+        final long bits = isGone ? 0 : workers.get(worker, WorkerTable.LABELS);
+        workerLabels.offer(worker, bits, 0);
+        final boolean attracts =
+                (bits & labels.preferred()) != 0 && workers.get(worker, WorkerTable.DRAINING) == 0;
+        lastLabels = 0;
+        return attractingLabels.offer(
+                        worker, attracts ? bits : 0, workers.get(worker, WorkerTable.MEMORY_MB))
+                && level.isAtLeast(3);
     }
 
     public int tenantOfSandbox(final int sandbox) {

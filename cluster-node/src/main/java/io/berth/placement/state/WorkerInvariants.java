@@ -144,7 +144,7 @@ final class WorkerInvariants {
                     w);
             holds(
                     workers.get(w, WorkerTable.LABELS) == 0
-                            || state.workerLabels.isCovered(workers.get(w, WorkerTable.LABELS)),
+                            || state.workerLabels.isCovered(workers.get(w, WorkerTable.LABELS), 0),
                     "a worker's labels are missing from the label index",
                     w);
         }
