@@ -27,10 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The reference model's state, its queries, its expected outputs and the ending of invocations. */
 abstract class NaiveState {
+    private static final Set<String> ARCHITECTURES = Set.of("runtime/arm64", "runtime/x86_64");
+
     /** The state machine examines at most this many sandboxes for one decision. */
     static final int FEW = 16;
 
@@ -227,8 +230,33 @@ abstract class NaiveState {
 
     // ---- workers
 
+    /** Returns whether the worker has the labels that the function cannot do without. */
     boolean carriesLabels(final Worker worker, final Function function) {
-        return worker.labels.containsAll(labels(function.settings.labels()));
+        return carries(worker, function, label -> level < 3 || !label.startsWith("runtime/"));
+    }
+
+    /** Returns whether no worker that could take the function matches its labels better. */
+    boolean isPreferred(final Worker worker, final Function function) {
+        final int match = match(worker, function);
+        return workers.values().stream()
+                .filter(w -> !w.isDead() && !w.isDraining())
+                .filter(w -> w.memoryMb >= function.settings.memoryMb())
+                .noneMatch(w -> match(w, function) > match && carriesLabels(w, function));
+    }
+
+    /** Returns 2 if the worker has all labels, 1 if it has the architecture, and otherwise 0. */
+    private static int match(final Worker worker, final Function function) {
+        if (carries(worker, function, label -> true)) {
+            return 2;
+        }
+        return carries(worker, function, ARCHITECTURES::contains) ? 1 : 0;
+    }
+
+    private static boolean carries(
+            final Worker worker, final Function function, final Predicate<String> counts) {
+        return labels(function.settings.labels()).stream()
+                .filter(counts)
+                .allMatch(worker.labels::contains);
     }
 
     static Set<String> labels(final String list) {
@@ -245,6 +273,7 @@ abstract class NaiveState {
         return worker.isActive()
                 && !isBarred(worker, function)
                 && carriesLabels(worker, function)
+                && isPreferred(worker, function)
                 && (function.perSandbox == 1 || worker.takesBookings);
     }
 

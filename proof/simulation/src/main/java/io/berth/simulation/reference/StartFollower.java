@@ -63,6 +63,10 @@ final class StartFollower {
                 cell.carriesLabels(worker, function),
                 "a sandbox starts on a worker without the required labels",
                 start);
+        check(
+                cell.isPreferred(worker, function),
+                "a sandbox starts away from its preferred labels",
+                start);
         check(!cell.isBarred(worker, function), "a sandbox starts on a faulty worker", start);
         check(
                 cell.hasRoom(worker, function) && cell.isBelowMostStarts(worker, function),

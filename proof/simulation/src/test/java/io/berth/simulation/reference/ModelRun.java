@@ -24,6 +24,7 @@ import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.CellIds;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.reference.NaiveRecords.Client;
 import io.berth.simulation.reference.NaiveRecords.Invocation;
@@ -45,6 +46,16 @@ public final class ModelRun {
     private static final String[] LABELS = {
         "", "", "", "", "", "gpu", "ssd", "gpu,ssd", "ssd,gpu", "none"
     };
+    private static final String[] WITH_PREFERRED = {
+        "",
+        "runtime/v1",
+        "runtime/v2",
+        "runtime/v3",
+        "runtime/arm64,runtime/v1",
+        "runtime/arm64,runtime/v2",
+        "gpu,runtime/v1",
+        "ssd,runtime/v2"
+    };
     private static final int FUNCTIONS = 6;
     private static final int CLIENTS = 5;
 
@@ -59,14 +70,23 @@ public final class ModelRun {
     private final boolean shares;
     private final boolean reports;
     private final boolean hasDocuments;
+    private final boolean prefers;
     private long term = 1;
+
+    /** Creates a run without preferred labels, for which the mutants' seeds were chosen. */
+    public ModelRun(final long seed) {
+        this(seed, false);
+    }
 
     /**
      * @param seed in every other eight of them clients and workers use bookings; in every other 32
      *     sandboxes are shared; in every other 64 workers report load at random; in every other
      *     4,096 tenants have documents.
+     * @param prefers whether there are preferred labels. With every fourth seed they are required
+     *     at first, because the run begins at feature level 2.
      */
-    public ModelRun(final long seed) {
+    ModelRun(final long seed, final boolean prefers) {
+        this.prefers = prefers;
         books = (seed & 8) != 0;
         shares = (seed & 32) != 0;
         reports = (seed & 64) != 0;
@@ -74,8 +94,9 @@ public final class ModelRun {
         entry = new ModelEntry(seed);
         random = entry.random;
         cell = entry.cell;
-        workers = new WorkerMoves(entry, books || shares, reports);
-        entry.apply(log -> log.newTerm(entry.timestampNs, term));
+        workers = new WorkerMoves(entry, books || shares, reports, prefers);
+        final int level = prefers && seed % 4 == 0 ? 2 : FeatureLevel.NEWEST;
+        entry.apply(log -> log.newTerm(entry.timestampNs, term, 0, level));
         entry.receive(new InitialiseCell(OPERATOR, 1, entry.settings));
         entry.receive(new SetPolicy(OPERATOR, 1, entry.policy));
         for (final String tenant : TENANTS) {
@@ -220,6 +241,9 @@ public final class ModelRun {
     private FunctionSettings changed(final int index, final String name) {
         final FunctionSettings before = settings.get(name);
         final boolean isSandboxKept = before != null && random.nextInt(2) == 0;
+        final String[] labels = prefers ? WITH_PREFERRED : LABELS;
+        // The first worker is too small for the larger size, although it has preferred labels.
+        final int largerMb = prefers && index == 3 ? 640 : 256;
         return new FunctionSettings(
                 TENANTS[index % TENANTS.length],
                 name,
@@ -228,12 +252,12 @@ public final class ModelRun {
                 isSandboxKept ? before.timeoutNs() : (1 + random.nextInt(3)) * 1_000 * MS,
                 (1 + random.nextInt(10)) * 1_000 * MS,
                 isSandboxKept ? before.expectedStartUpNs() : (50 + random.nextInt(400)) * MS,
-                isSandboxKept ? before.memoryMb() : 128 << random.nextInt(2),
+                isSandboxKept ? before.memoryMb() : pick(128, largerMb),
                 reservation(),
                 1 + random.nextInt(reports ? 40 : 12),
                 random.nextInt(3) == 0 ? random.nextInt(3) : 0,
                 random.nextInt(3) == 0 ? 1 + random.nextInt(6) : 0,
-                LABELS[random.nextInt(LABELS.length)]);
+                labels[random.nextInt(labels.length)]);
     }
 
     private long reservation() {
@@ -351,7 +375,7 @@ public final class ModelRun {
                         : functionIds.getOrDefault("f" + skewed, CellIds.of(0, 3, 999));
         final int flags =
                 (books && random.nextInt(3) > 0 ? InvokeFlags.MAY_BOOK : 0)
-                        | (client.id % 2 == 0 ? InvokeFlags.HOLDS_CALLS : 0)
+                        | (client.id % 2 == 0 && cell.level >= 3 ? InvokeFlags.HOLDS_CALLS : 0)
                         | (random.nextInt(4) == 0 ? 0 : InvokeFlags.MAY_WAIT)
                         | (request.state == RequestState.ENDED || random.nextInt(10) == 0
                                 ? InvokeFlags.PREVIOUS_ENDED

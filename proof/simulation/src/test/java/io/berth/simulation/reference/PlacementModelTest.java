@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The state machine against its naive twin, on seeded random commands; {@code -Dberth.seed=N} runs
- * one seed alone, {@code -Dberth.seeds=N} the first N.
+ * one seed alone, {@code -Dberth.seeds=N} the first N. Every third seed has preferred labels.
  */
 class PlacementModelTest {
     private static final int STEPS = 3_000;
@@ -49,7 +49,7 @@ class PlacementModelTest {
     }
 
     private static void run(final long seed) {
-        final ModelRun run = new ModelRun(seed);
+        final ModelRun run = new ModelRun(seed, seed % 3 == 0);
         for (int step = 0; step < STEPS; step++) {
             try {
                 run.step();

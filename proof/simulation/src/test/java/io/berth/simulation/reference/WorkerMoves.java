@@ -25,6 +25,9 @@ final class WorkerMoves {
     static final int WORKERS = 4;
     static final int ZONES = 3;
     private static final String[] LABELS = {"", "gpu", "gpu,ssd", "ssd"};
+    private static final String[] WITH_PREFERRED = {
+        "runtime/arm64,runtime/v1", "gpu,runtime/arm64,runtime/v2", "gpu,ssd,runtime/v1", "ssd"
+    };
     private static final long MS = 1_000_000L;
     private static final int MAX_BOOKINGS = 24;
 
@@ -33,8 +36,14 @@ final class WorkerMoves {
     private final NaiveCell cell;
     private final boolean books;
     private final boolean reports;
+    private final String[] labels;
 
-    WorkerMoves(final ModelEntry entry, final boolean books, final boolean reports) {
+    WorkerMoves(
+            final ModelEntry entry,
+            final boolean books,
+            final boolean reports,
+            final boolean prefers) {
+        labels = prefers ? WITH_PREFERRED : LABELS;
         this.reports = reports;
         this.entry = entry;
         this.books = books;
@@ -67,7 +76,7 @@ final class WorkerMoves {
                         zone,
                         "w" + index,
                         "127.0.0.1:4000",
-                        LABELS[index]));
+                        labels[index]));
         if (books && random.nextInt(8) > 0) {
             use(index);
         }
