@@ -55,7 +55,11 @@ record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
     private static final String COPY_BOTO =
             """
             import glob, importlib.util, os, shutil, sys
-            for name in "boto3", "botocore", "s3transfer", "jmespath", "dateutil", "urllib3", "six":
+            names = ["boto3", "botocore", "s3transfer", "jmespath", "dateutil", "urllib3", "six"]
+            # Debian's botocore imports requests, which the original does not need.
+            if all(map(importlib.util.find_spec, names)): import boto3
+            names += [name for name in ("requests", "certifi", "idna", "chardet", "charset_normalizer") if name in sys.modules]
+            for name in names:
                 spec = importlib.util.find_spec(name)
                 if spec is None: sys.exit(sys.executable + " has no module " + name)
                 path = os.path.dirname(spec.origin) if spec.submodule_search_locations else spec.origin
@@ -136,7 +140,7 @@ record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
                     packages,
                     "; without pip or a package index, use --copy-from with a Python that has boto3");
         } else {
-            run(List.of(source, "-c", COPY_BOTO, target), List.of(), "");
+            run(List.of(source, "-Bc", COPY_BOTO, target), List.of(), "");
         }
         // Sandboxes cannot write bytecode, and compiling boto3 would cost each start a second.
         for (final String one : version.isEmpty() ? offer.versions().keySet() : List.of(version)) {

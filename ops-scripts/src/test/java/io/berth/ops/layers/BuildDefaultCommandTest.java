@@ -29,6 +29,8 @@ class BuildDefaultCommandTest {
             Files.writeString(
                     Files.createDirectories(site.resolve(name)).resolve("__init__.py"), "");
         }
+        Files.writeString(site.resolve("boto3/__init__.py"), "import requests");
+        Files.writeString(site.resolve("requests.py"), "");
         final Path six = Files.writeString(site.resolve("six.py"), "");
         final Path python =
                 Files.writeString(
@@ -42,6 +44,7 @@ class BuildDefaultCommandTest {
 
         assertTrue(berth(build).endsWith("python: " + root.resolve("python") + "\nexit 0"));
         assertTrue(Files.isDirectory(root.resolve("python/python/boto3/__pycache__")));
+        assertTrue(Files.exists(root.resolve("python/python/requests.py")));
 
         Files.delete(six);
         final String failed = berth(build);
