@@ -43,8 +43,8 @@ class InvocationRequest:
 
     def __init__(self, head: bytes, event_body: bytes) -> None:
         self.event_body = event_body
-        words: "list[Any]" = head.decode().split()
-        if words[3::2] == USUAL_HEADERS:
+        words: "list[Any]" = head.decode().split(None, 16)
+        if len(words) == 17 and words[3::2] == USUAL_HEADERS and "\r" not in words[16]:
             self.content_type = words[4]
             self.invoke_id = words[8]
             self.deadline_time_in_ms = int(words[10])
@@ -78,6 +78,8 @@ class Connection:
 
     def answer(self) -> "tuple[bytes, bytes]":
         """Waits for the head and body of the next response."""
+        if self._at == len(self._read):
+            self._read, self._at = self._receive(), 0
         while (blank := self._read.find(b"\r\n\r\n", self._at)) < 0:
             self._read, self._at = self._read[self._at :] + self._receive(), 0
         head, start = self._read[self._at : blank], blank + 4

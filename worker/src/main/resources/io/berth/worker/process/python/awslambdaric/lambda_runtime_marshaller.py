@@ -37,12 +37,17 @@ def minor_version() -> int:
 C_JSON: "Any" = _json
 quote = C_JSON.encode_basestring if minor_version() >= 12 else C_JSON.encode_basestring_ascii
 
+# The containers that are being written, by which the encoder detects a cycle.
+parents: "dict[int, object]" = {}
+write = C_JSON.make_encoder(parents, None, quote, None, ": ", ", ", False, False, True)
+
 
 def to_json(obj: object) -> str:
     try:
-        write = C_JSON.make_encoder({}, None, quote, None, ": ", ", ", False, False, True)
         text = "".join(write(obj, 0))
-    except TypeError:
+    except Exception:
+        # Another thread can make the shared encoder fail, so only the second attempt counts.
+        parents.clear()
         from .unusual_json import encode
 
         return encode(obj)
