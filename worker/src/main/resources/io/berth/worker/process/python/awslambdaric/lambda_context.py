@@ -25,7 +25,8 @@ class Record:
 
     @classmethod
     def _of(cls, given: "dict[str, Any] | None") -> "Any":
-        if given is None:
+        # Berth 0.2 ran a call whose "client" was no object.
+        if given is None or IS_LEGACY and not isinstance(given, dict):
             return None
         record = cls()
         for field in cls.__slots__:
