@@ -86,7 +86,8 @@ function candidates(directory, parts) {
       ENDINGS.find((each) => isFile(stem + each)) ??
       ["/package.json", "/index.js"].find((each) => isFile(stem + each));
     if (ending === undefined) continue;
-    const file = ending.startsWith("/") ? require.resolve(stem) : stem + ending;
+    // Without the slash, Node would prefer a file such as app.json to the directory app.
+    const file = ending === "/package.json" ? require.resolve(`${stem}/`) : stem + ending;
     found.push({ file, keys: parts.slice(length) });
   }
   if (found.length > 0) return isLegacy ? found.reverse() : found;

@@ -56,8 +56,10 @@ function interpret(handler, returned) {
   let chance = chances.get(handler);
   if (!chance) chances.set(handler, (chance = readChance(handler)));
   if (isData(returned)) {
-    const isTrusted = isClient4 || isLegacy;
-    return { result: returned, isFinal: chance === "never" || (chance === "maybe" && isTrusted) };
+    // Berth 0.2 did not wait, and among concurrent calls the wait would never end.
+    const mayWait = !isLegacy && !isConcurrent;
+    const waits = mayWait && (chance === "surely" || (chance === "maybe" && !isClient4));
+    return { result: returned, isFinal: !waits };
   }
   // Among concurrent calls, the event loop is never empty.
   const isFinal =
