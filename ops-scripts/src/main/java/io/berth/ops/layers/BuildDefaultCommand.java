@@ -75,8 +75,9 @@ public final class BuildDefaultCommand extends WritingCommand {
         for (final SdkLayer layer : layers) {
             output.err().println("building the default layer of " + layer.name() + " ...");
             try {
-                out.println(
-                        layer.name() + ": " + layer.build(into.toAbsolutePath(), packages, source));
+                final Path built = layer.build(into.toAbsolutePath(), packages, source);
+                SdkLayer.warningAbout(built).ifPresent(line -> output.tell("warning: " + line));
+                out.println(layer.name() + ": " + built);
             } catch (final IOException failed) {
                 failures.add(layer.name() + ": " + Errors.reason(failed));
             }

@@ -1,5 +1,6 @@
 package io.berth.ops.layers;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.FileTrees;
@@ -16,6 +17,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +55,12 @@ record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
                     "util-dynamodb");
 
     private static final List<String> MORE_OF_RUBY = List.of("secretsmanager", "states");
+
+    private static final Pattern BOTO_VERSION =
+            Pattern.compile("__version__ = ['\"](1\\.(\\d{1,4})[.\\d]*)");
+
+    /** The minor version from which boto3 reads {@code AWS_ENDPOINT_URL}. */
+    private static final int FIRST_BOTO_WITH_ENDPOINTS = 28;
 
     private static final String COPY_BOTO =
             """
@@ -116,6 +126,22 @@ record SdkLayer(FunctionRuntime runtime, String version, Offer offer) {
         } finally {
             FileTrees.delete(draft);
         }
+    }
+
+    /** Returns a warning if a built layer has a boto3 that ignores the endpoint variables. */
+    static Optional<String> warningAbout(final Path layer) throws IOException {
+        final Path module = layer.resolve("python/boto3/__init__.py");
+        if (!Files.isRegularFile(module)) {
+            return Optional.empty();
+        }
+        final Matcher version = BOTO_VERSION.matcher(Files.readString(module, ISO_8859_1));
+        if (!version.find() || Integer.parseInt(version.group(2)) >= FIRST_BOTO_WITH_ENDPOINTS) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ("boto3 %s ignores AWS_ENDPOINT_URL and the endpoints of other services, so functions"
+                                + " send their requests to AWS unless they pass endpoint_url: use boto3 1.%d or newer")
+                        .formatted(version.group(1), FIRST_BOTO_WITH_ENDPOINTS));
     }
 
     private void python(

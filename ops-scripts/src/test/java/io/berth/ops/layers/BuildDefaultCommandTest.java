@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,8 @@ class BuildDefaultCommandTest {
             Files.writeString(
                     Files.createDirectories(site.resolve(name)).resolve("__init__.py"), "");
         }
-        Files.writeString(site.resolve("boto3/__init__.py"), "import requests");
+        Files.writeString(
+                site.resolve("boto3/__init__.py"), "import requests\n__version__ = '1.26.27'");
         Files.writeString(site.resolve("requests.py"), "");
         final Path six = Files.writeString(site.resolve("six.py"), "");
         final Path python =
@@ -42,7 +44,9 @@ class BuildDefaultCommandTest {
             "python", "--into", root.toString(), "--copy-from", python.toString()
         };
 
-        assertTrue(berth(build).endsWith("python: " + root.resolve("python") + "\nexit 0"));
+        final String built = berth(build);
+        assertTrue(built.endsWith("python: " + root.resolve("python") + "\nexit 0"), built);
+        assertTrue(built.contains("warning: boto3 1.26.27 ignores AWS_ENDPOINT_URL"), built);
         assertTrue(Files.isDirectory(root.resolve("python/python/boto3/__pycache__")));
         assertTrue(Files.exists(root.resolve("python/python/requests.py")));
 
@@ -51,6 +55,18 @@ class BuildDefaultCommandTest {
         assertTrue(failed.endsWith("has no module six\nexit 1"), failed);
         assertEquals(List.of(root.resolve("python")), FileTrees.list(root));
         assertTrue(Files.exists(root.resolve("python/python/six.py")));
+    }
+
+    @Test
+    void shouldWarnOnlyOfABoto3ThatIgnoresTheEndpointVariables() throws IOException {
+        assertEquals(Optional.empty(), SdkLayer.warningAbout(directory));
+        final Path module =
+                Files.createDirectories(directory.resolve("python/boto3")).resolve("__init__.py");
+
+        Files.writeString(module, "__version__ = '1.28.0'");
+        assertEquals(Optional.empty(), SdkLayer.warningAbout(directory));
+        Files.writeString(module, "__version__ = '1.9.253'");
+        assertTrue(SdkLayer.warningAbout(directory).orElseThrow().startsWith("boto3 1.9.253 "));
     }
 
     @Test
