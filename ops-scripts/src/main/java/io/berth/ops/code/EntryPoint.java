@@ -2,12 +2,23 @@ package io.berth.ops.code;
 
 import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.Manifest;
 import java.util.Collection;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A function's runtime and handler. Either is null while it is unknown. */
 public record EntryPoint(FunctionRuntime runtime, String handler) {
+    /** Returns the options that select a manifest's handler and runtime, with its version. */
+    public static String optionsOf(final Manifest manifest) {
+        final String named = manifest.options().runtimeName();
+        return options(named.isEmpty() ? manifest.runtime().text() : named, manifest.handler());
+    }
+
+    private static String options(final String runtime, final String handler) {
+        return "--runtime " + runtime + (handler.isEmpty() ? "" : " --handler " + handler);
+    }
+
     /** Returns whether the handler's file is among these file names. */
     public boolean isIn(final Collection<String> names) {
         if (runtime == null) {
@@ -42,6 +53,6 @@ public record EntryPoint(FunctionRuntime runtime, String handler) {
 
     @Override
     public String toString() {
-        return "--runtime " + runtime.text() + (handler.isEmpty() ? "" : " --handler " + handler);
+        return options(runtime.text(), handler);
     }
 }

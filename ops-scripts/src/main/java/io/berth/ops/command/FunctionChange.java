@@ -166,9 +166,7 @@ final class FunctionChange implements AutoCloseable {
                                     "stored %s kB of code, for %s"
                                             .formatted(
                                                     PlainText.number(manifest.archiveBytes() / 1e3),
-                                                    new EntryPoint(
-                                                            manifest.runtime(),
-                                                            manifest.handler()))));
+                                                    EntryPoint.optionsOf(complete))));
             return stored;
         } catch (final BadCode ex) {
             throw new UserError(ex.getMessage(), ex);
