@@ -260,7 +260,10 @@ final class RuntimeSession implements Extensions.Host {
         final String words = output.lastWords(isOfExtension);
         final String hint =
                 NO_INTERPRETER.matcher(words).find()
-                        ? "; the file is there, but the sandbox lacks the interpreter of its #! line, or the C library that it was built for"
+                        ? "; the file is there, but "
+                                // Other programs are checked for line endings before the start.
+                                + (isOfExtension ? "it has Windows line endings (CRLF), or " : "")
+                                + "the sandbox lacks the interpreter of its #! line, or the C library that it was built for"
                         : "";
         return FunctionError.of(error.type(), error.message() + words + hint);
     }

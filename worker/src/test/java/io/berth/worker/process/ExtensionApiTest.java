@@ -237,6 +237,15 @@ class ExtensionApiTest extends PlayedSandbox {
     }
 
     @Test
+    void shouldSuspectTheLineEndingsOfAnExtensionThatTheShellDoesNotFind() {
+        programs = List.of("/opt/extensions/agent");
+        start();
+        extensionOutput.print("/var/berth/sh: 27: exec: /opt/extensions/agent: not found\n");
+        exit(1, 127);
+        assertHas(box.problem().text(), "the file is there, but it has Windows line endings");
+    }
+
+    @Test
     void shouldExplainAStartThatAnExtensionFails() {
         programs = List.of("/opt/extensions/agent");
         start();
