@@ -37,7 +37,7 @@ public record DefaultLayers(List<Path> roots) {
         }
         final Path root = properties.path(KEY).toAbsolutePath().normalize();
         if (!Files.isDirectory(root)) {
-            throw ProcessProperties.bad(KEY, given, "auto, off, or a directory");
+            throw ProcessProperties.bad(KEY, given, "auto, off, or an existing directory");
         }
         return new DefaultLayers(List.of(root));
     }

@@ -91,7 +91,9 @@ class RuntimeSettingsTest {
     void shouldRefuseAProgramOrDirectoryThatIsNotThere() throws IOException {
         assertRefused("runtime.python=" + directory, "auto, off, or a program");
         assertRefused("runtime.python=auto, pyhton3.12", "'pyhton3.12' is none");
-        assertRefused("default.layers=" + directory.resolve("absent"), "auto, off, or a directory");
+        assertRefused(
+                "default.layers=" + directory.resolve("absent"),
+                "auto, off, or an existing directory");
 
         final Path withComma = script("a,b", "");
         assertEquals(
