@@ -130,7 +130,7 @@ public final class LayersCommand {
             }
             final Details details = details();
             try (LayerFiles files = new LayerFiles(code)) {
-                files.warning().ifPresent(line -> output.tell("berth: " + line));
+                files.warning().ifPresent(line -> output.tell("warning: " + line));
                 nameCell(connection.name());
                 final LayerVersion published =
                         use(
