@@ -2,6 +2,7 @@ package io.berth.code;
 
 import io.berth.control.Sha256;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -28,7 +30,11 @@ import java.util.regex.Pattern;
  */
 public final class CodeCache {
     private static final int MAX_MANIFESTS = 256;
-    private static final Pattern OURS = Pattern.compile("code-[0-9a-f-]{36}(\\.zip|\\.pyc)?");
+    private static final Pattern OURS =
+            Pattern.compile("code-[0-9a-f-]{36}(\\.zip|\\.pyc|\\.part)?");
+
+    /** Bounds the attempts that are remembered for one archive, which many functions may share. */
+    private static final int MAX_DERIVED = 256;
 
     private final Path directory;
     private final long mostBytes;
@@ -135,8 +141,38 @@ public final class CodeCache {
                 final String interpreter, final Executor executor, final Compiler compiler) {
             for (final Tree tree : layers == null ? List.of(own) : List.of(own, layers)) {
                 if (tree.compiledFor.add(interpreter)) {
-                    executor.execute(() -> compile(tree, compiler));
+                    final BytecodeSink sink = (name, content) -> addBytecode(tree, name, content);
+                    executor.execute(
+                            () ->
+                                    whileCached(
+                                            List.of(tree),
+                                            () -> compiler.compile(tree.path, sink)));
                 }
+            }
+        }
+
+        /** Returns whether {@link #deriveOnce} has put this file in the code's directory. */
+        public boolean hasDerived(final String name) {
+            return own.derived.contains(name);
+        }
+
+        /**
+         * Lets the maker add a file to the code's directory, once for each name while the code is
+         * cached. The code and the layers stay cached while it runs.
+         *
+         * @param name a file name that stands for all that the content depends on besides the code.
+         */
+        public void deriveOnce(
+                final String name, final Executor executor, final Consumer<FileSink> maker) {
+            if (own.compiledFor.size() < MAX_DERIVED && own.compiledFor.add(name)) {
+                final List<Tree> needed = layers == null ? List.of(own) : List.of(own, layers);
+                final FileSink sink = content -> addDerived(own, name, content);
+                executor.execute(
+                        () -> {
+                            if (!whileCached(needed, () -> maker.accept(sink))) {
+                                own.compiledFor.remove(name);
+                            }
+                        });
             }
         }
 
@@ -164,6 +200,21 @@ public final class CodeCache {
         void add(String name, byte[] content) throws IOException;
     }
 
+    /** Adds one file to cached code. Running sandboxes see it whole or not at all. */
+    public interface FileSink {
+        /**
+         * Adds the file, unless the content is empty.
+         *
+         * @throws IOException if the content does, or the cache or the disk has no room to spare.
+         */
+        void add(Content content) throws IOException;
+    }
+
+    /** The content of a file, which may be too large for the heap. */
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     /** Creates the directory of a tree, and reserves its space. */
     private interface Writer {
         void write(Tree tree) throws IOException;
@@ -181,6 +232,7 @@ public final class CodeCache {
         private final Path path = newPath();
         private final CompletableFuture<Path> loaded = new CompletableFuture<>();
         private final Set<String> compiledFor = ConcurrentHashMap.newKeySet();
+        private final Set<String> derived = ConcurrentHashMap.newKeySet();
         private long unpackedBytes;
         private long size;
         private int users;
@@ -342,18 +394,20 @@ public final class CodeCache {
         }
     }
 
-    private void compile(final Tree tree, final Compiler compiler) {
+    /** Runs the work and returns true, unless one of the trees has been evicted. */
+    private boolean whileCached(final List<Tree> needed, final Runnable work) {
         synchronized (this) {
-            if (!trees.containsValue(tree)) {
-                return;
+            if (!trees.values().containsAll(needed)) {
+                return false;
             }
-            tree.count(1);
+            needed.forEach(tree -> tree.count(1));
         }
         try {
-            compiler.compile(tree.path, (name, content) -> addBytecode(tree, name, content));
+            work.run();
+            return true;
         } finally {
             synchronized (this) {
-                tree.count(-1);
+                needed.forEach(tree -> tree.count(-1));
             }
         }
     }
@@ -362,26 +416,55 @@ public final class CodeCache {
             throws IOException {
         // A second block is for the directory that the file may need.
         final long size = content.length + 2L * ZipLayout.BLOCK;
-        if (!canSpare(tree, size)) {
-            throw new IOException("the code cache has no room to spare");
-        }
+        requireSpareRoom(tree, size);
         final Path file = Bytecode.prepareFile(tree.path, name);
         if (file != null) {
             makeRoom(tree, size);
-            // Renaming also leaves the old file intact for merged layers that link to it.
-            final Path partial = Path.of(newPath() + ".pyc");
+            final Path partial = Path.of(newPath() + ".part");
             try {
-                Files.setPosixFilePermissions(
-                        Files.write(partial, content),
-                        PosixFilePermissions.fromString("rw-r--r--"));
-                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                publish(Files.write(partial, content), file);
             } finally {
                 Files.deleteIfExists(partial);
             }
         }
     }
 
-    /** Bytecode only saves time, so it must leave half of the cache to code that has to start. */
+    /** Like a zip that is being fetched, the file counts only once its size is known. */
+    private void addDerived(final Tree tree, final String name, final Content content)
+            throws IOException {
+        requireSpareRoom(tree, ZipLayout.BLOCK);
+        final Path partial = Path.of(newPath() + ".part");
+        try {
+            try (OutputStream out = Files.newOutputStream(partial)) {
+                content.writeTo(out);
+            }
+            final long length = Files.size(partial);
+            if (length > 0) {
+                requireSpareRoom(tree, length + ZipLayout.BLOCK);
+                makeRoom(tree, length + ZipLayout.BLOCK);
+                publish(partial, tree.path.resolve(name));
+                tree.derived.add(name);
+            }
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    /** Renaming follows no link, and leaves the old file intact for merged layers that share it. */
+    private static void publish(final Path partial, final Path file) throws IOException {
+        Files.setPosixFilePermissions(partial, PosixFilePermissions.fromString("rw-r--r--"));
+        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private void requireSpareRoom(final Tree tree, final long size) throws IOException {
+        if (!canSpare(tree, size)) {
+            throw new IOException("the code cache has no room to spare");
+        }
+    }
+
+    /**
+     * Compiled code only saves time, so it must leave half of the cache to code that has to start.
+     */
     private synchronized boolean canSpare(final Tree tree, final long size) {
         return trees.containsValue(tree)
                 && trees.values().stream()

@@ -218,6 +218,65 @@ class CodeCacheTest implements CodeSource {
     }
 
     @Test
+    void shouldAddADerivedFileOnceAndOnlyForItsTenant() throws IOException {
+        cache = new CodeCache(dir.resolve("cache"), 1 << 20, this);
+        final CodeCache.Code code = acquire(deploy("app", layer("lib")));
+        final String copy = put(Zips.manifest("other", code.manifest().archive()).toBytes());
+        final long before = cache.bytes();
+        final List<Runnable> queue = new ArrayList<>();
+        final CodeCache.Content content =
+                out -> {
+                    out.write(new byte[3]);
+                    cache.evictUnused();
+                    assertEquals(List.of("app"), filesOf(code.directory()));
+                    assertEquals(List.of("lib"), filesOf(code.layers()));
+                };
+
+        code.deriveOnce(".fast", queue::add, sink -> assertDoesNotThrow(() -> sink.add(content)));
+        code.deriveOnce(".fast", queue::add, sink -> {});
+        code.close();
+        assertFalse(code.hasDerived(".fast"));
+        assertEquals(1, queue.size());
+        queue.get(0).run();
+
+        assertTrue(code.hasDerived(".fast"));
+        assertEquals(3, Files.size(code.directory().resolve(".fast")));
+        assertEquals(before + 3 + ZipLayout.BLOCK, cache.bytes());
+        try (CodeCache.Code ofOther = cache.acquire("other", copy)) {
+            assertFalse(ofOther.hasDerived(".fast"));
+            assertEquals(List.of("app"), filesOf(ofOther.directory()));
+        }
+        cache.evictUnused();
+        assertEquals(0, cache.bytes());
+    }
+
+    @Test
+    void shouldKeepNoDerivedFileThatIsEmptyBrokenOrTooLarge() throws IOException {
+        cache = new CodeCache(dir.resolve("cache"), 1 << 20, this);
+        final CodeCache.Code code = acquire(deploy("app"));
+        final CodeCache.Content broken =
+                out -> {
+                    out.write(1);
+                    throw new IOException("killed");
+                };
+
+        code.deriveOnce(
+                ".fast",
+                Runnable::run,
+                sink -> {
+                    assertDoesNotThrow(() -> sink.add(out -> {}));
+                    assertThrows(IOException.class, () -> sink.add(broken));
+                    assertThrows(
+                            IOException.class, () -> sink.add(out -> out.write(new byte[1 << 19])));
+                });
+
+        assertFalse(code.hasDerived(".fast"));
+        assertEquals(List.of(code.directory()), FileTrees.list(dir.resolve("cache")));
+        assertEquals(List.of("app"), filesOf(code.directory()));
+        assertEquals(ONE_FILE, cache.bytes());
+    }
+
+    @Test
     void shouldRefuseCodeAndLayersThatAreTooLargeTogether() throws IOException {
         cache = new CodeCache(dir.resolve("cache"), 1 << 30, this);
         try (RandomAccessFile file = new RandomAccessFile(dir.resolve("zeros").toFile(), "rw")) {

@@ -2,11 +2,22 @@ package io.berth.worker.runtime;
 
 import io.berth.isolation.GuestSpec;
 import io.berth.worker.sandbox.SandboxSpec;
+import java.util.Map;
 
 /**
  * What to start for a function.
  *
  * @param spec the sandbox, with its {@link SandboxSpec#mismatch} if there is one.
  * @param interpreter null if the function's code is a program.
+ * @param missing the files, by name, that would speed up later starts and do not exist yet.
  */
-public record Launch(GuestSpec guest, SandboxSpec spec, Interpreter interpreter) {}
+public record Launch(
+        GuestSpec guest,
+        SandboxSpec spec,
+        Interpreter interpreter,
+        Map<String, DerivedFile> missing) {
+    /** Describes a start that misses no derived file. */
+    public Launch(final GuestSpec guest, final SandboxSpec spec, final Interpreter interpreter) {
+        this(guest, spec, interpreter, Map.of());
+    }
+}
