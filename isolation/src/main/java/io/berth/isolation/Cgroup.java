@@ -5,16 +5,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A v1 or v2 cgroup that holds the worker, all its guests, or a single guest. */
 abstract class Cgroup implements Limits {
     static final String PROCESSES = "cgroup.procs";
+
+    /** Gives processes that keep forking about five seconds to be caught. */
+    private static final int MOVE_ROUNDS = 100;
 
     /** The tenant and function cgroups, or null unless this is a guest's cgroup nested in them. */
     FairGroups groups;
 
     /** The guest's place in {@link #groups}, or null until one is assigned. */
     FairGroups.Seat seat;
+
+    /** The cgroup that a spare is leaving, which is null except during the move. */
+    Cgroup former;
 
     /** Returns this cgroup's directory in each hierarchy. */
     abstract List<Path> directories();
@@ -51,6 +58,35 @@ abstract class Cgroup implements Limits {
         leaveGroups();
     }
 
+    /** Moves all processes of the {@link #former} cgroup to a directory of this one. */
+    final void takeProcesses(final Path target) throws IOException {
+        final Path source = former.directories().get(0).resolve(PROCESSES);
+        for (int round = 0; round < MOVE_ROUNDS; round++) {
+            final List<String> pids = KernelFiles.words(source);
+            if (pids.isEmpty()) {
+                return;
+            }
+            for (final String pid : pids) {
+                try {
+                    KernelFiles.write(target.resolve(PROCESSES), pid);
+                } catch (final IOException refused) {
+                    if (Files.exists(ProcFiles.PROC.resolve(pid))) {
+                        throw refused;
+                    }
+                }
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(round));
+        }
+        throw new IOException("processes remain in " + source.getParent());
+    }
+
+    final void removeFormer() throws IOException {
+        if (former != null) {
+            former.remove();
+            former = null;
+        }
+    }
+
     private void leaveGroups() {
         if (seat != null) {
             groups.leave(seat);
@@ -71,6 +107,7 @@ abstract class Cgroup implements Limits {
 
     @Override
     public final void remove() throws IOException {
+        removeFormer();
         for (final Path directory : directories()) {
             Programs.await(
                     "the processes of " + directory,

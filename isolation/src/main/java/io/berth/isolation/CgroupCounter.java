@@ -3,18 +3,20 @@ package io.berth.isolation;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Counts the CPU time of a cgroup, which includes that of processes that have exited. */
 final class CgroupCounter implements CpuCounter {
     private final LongSupplier usageNs;
-    private final Path threadIds;
+    private final Supplier<Path> threadIds;
     private final Path proc;
     private long takenNs;
 
     /**
      * @param usageNs returns 0 if the cgroup's usage file cannot be read.
+     * @param threadIds returns the list of threads, whose path changes when a spare is moved.
      */
-    CgroupCounter(final LongSupplier usageNs, final Path threadIds, final Path proc) {
+    CgroupCounter(final LongSupplier usageNs, final Supplier<Path> threadIds, final Path proc) {
         this.usageNs = usageNs;
         this.threadIds = threadIds;
         this.proc = proc;
@@ -29,6 +31,6 @@ final class CgroupCounter implements CpuCounter {
 
     @Override
     public Collection<Path> threads() {
-        return KernelFiles.words(threadIds).stream().map(proc::resolve).toList();
+        return KernelFiles.words(threadIds.get()).stream().map(proc::resolve).toList();
     }
 }

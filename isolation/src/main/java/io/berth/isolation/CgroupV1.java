@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,9 @@ final class CgroupV1 extends Cgroup {
     private final List<String> nested = new ArrayList<>();
 
     private String name;
+
+    /** The CPU time of a spare in the group that it has left, if cpuacct is mounted with cpu. */
+    private volatile long formerNs;
 
     /**
      * @param byController must contain at least the memory and pids controllers.
@@ -62,7 +66,7 @@ final class CgroupV1 extends Cgroup {
 
     /** Creates a guest's cgroup, except in the cpu hierarchy, where its function must be known. */
     private CgroupV1 unassigned(final String name, final FairGroups fair) throws IOException {
-        final CgroupV1 guest = new CgroupV1(new TreeMap<>());
+        final CgroupV1 guest = new CgroupV1(new ConcurrentSkipListMap<>());
         guest.groups = fair;
         guest.name = name;
         byController.forEach(
@@ -83,12 +87,48 @@ final class CgroupV1 extends Cgroup {
             return "";
         }
         seat = groups.take(spec);
+        return join(createAtSeat());
+    }
+
+    @Override
+    public String reserve(final GuestSpec blank) throws IOException {
+        if (groups == null) {
+            return "";
+        }
+        if (!List.of("cpu", "cpuacct").containsAll(nested)) {
+            throw new IOException("the cgroup controllers " + nested + " share one hierarchy");
+        }
+        seat = groups.reserve();
+        weigh(seat.directory(), blank.memoryBytes());
+        return join(createAtSeat());
+    }
+
+    /** Only the CPU share changes, so the function need not wait for the kernel's slow move. */
+    @Override
+    public void settle(final GuestSpec function) throws IOException {
+        if (groups == null || groups.claim(seat, function)) {
+            return;
+        }
+        final FairGroups.Seat taken = groups.take(function);
+        final Path left = byController.get("cpu");
+        former = new CgroupV1(Map.of("cpu", left));
+        former.groups = groups;
+        former.seat = seat;
+        seat = taken;
+        final Path directory = createAtSeat();
+        weigh(directory, function.memoryBytes());
+        takeProcesses(directory);
+        formerNs = usageNs(left);
+        removeFormer();
+    }
+
+    private Path createAtSeat() throws IOException {
         final Path directory = Files.createDirectory(seat.directory().resolve(name));
         nested.forEach(controller -> byController.put(controller, directory));
         if (nested.contains("pids")) {
             KernelFiles.write(file("pids.max"), MAX_TASKS);
         }
-        return join(directory);
+        return directory;
     }
 
     private CgroupV1 child(final String name, final long maxTasks) throws IOException {
@@ -119,15 +159,17 @@ final class CgroupV1 extends Cgroup {
 
     @Override
     public Optional<CpuCounter> cpuCounter(final Path proc) {
-        return Optional.ofNullable(byController.get("cpuacct"))
-                .map(
-                        directory ->
-                                new CgroupCounter(
-                                        () ->
-                                                KernelFiles.number(
-                                                        directory.resolve("cpuacct.usage")),
-                                        directory.resolve("tasks"),
-                                        proc));
+        return byController.containsKey("cpuacct")
+                ? Optional.of(
+                        new CgroupCounter(
+                                () -> formerNs + usageNs(byController.get("cpuacct")),
+                                () -> byController.get("cpuacct").resolve("tasks"),
+                                proc))
+                : Optional.empty();
+    }
+
+    private static long usageNs(final Path directory) {
+        return KernelFiles.number(directory.resolve("cpuacct.usage"));
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A v2 cgroup. Moving a process between cgroups can take milliseconds, so a spare guest waits in
+ * A v2 cgroup. Moving a process between cgroups can take milliseconds, so a prepared guest waits in
  * new groups that are later assigned to its function, unless that function already has a guest.
  */
 final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
@@ -24,7 +24,13 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
     private static final int MOVES = 10;
 
     private final boolean hasCpu;
-    private Path directory;
+    private volatile Path directory;
+
+    /** The CPU time of a spare in the cgroup that it has left. */
+    private volatile long formerNs;
+
+    /** The memory of a spare that stays charged to the cgroup that it has left. */
+    private volatile long formerBytes;
 
     CgroupV2(final Path directory, final boolean hasCpu) {
         this.directory = directory;
@@ -88,6 +94,46 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
         return "";
     }
 
+    @Override
+    public String reserve(final GuestSpec blank) throws IOException {
+        weigh(seat.directory(), blank.memoryBytes());
+        return "";
+    }
+
+    /** A process's memory does not move with it, so the new cgroup's limit is that much lower. */
+    @Override
+    public void adopt(final GuestSpec function) throws IOException {
+        if (groups.claim(seat, function)) {
+            return;
+        }
+        final Path left = directory;
+        final CgroupV2 moved = guest(groups, groups.take(function), left.getFileName().toString());
+        former = new CgroupV2(left, hasCpu);
+        former.groups = groups;
+        former.seat = seat;
+        seat = moved.seat;
+        directory = moved.directory;
+        formerBytes = unreclaimableBytes(left);
+        limitMemory(function.memoryBytes());
+        takeProcesses(directory);
+        formerNs = usageNs(left);
+    }
+
+    @Override
+    public void settle(final GuestSpec function) throws IOException {
+        removeFormer();
+    }
+
+    private static long unreclaimableBytes(final Path group) {
+        final List<String> stat = KernelFiles.words(group.resolve("memory.stat"));
+        return Math.max(
+                0,
+                KernelFiles.number(group.resolve("memory.current"))
+                        - KernelFiles.field(stat, "active_file")
+                        - KernelFiles.field(stat, "inactive_file")
+                        - KernelFiles.field(stat, "slab_reclaimable"));
+    }
+
     private void vacate() throws IOException {
         final Path leaf = Files.createDirectories(directory.resolve(LEAF));
         for (int move = 1; ; move++) {
@@ -127,12 +173,16 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
     /** The kernel counts CPU time even without the cpu controller. */
     @Override
     public Optional<CpuCounter> cpuCounter(final Path proc) {
-        final Path stat = directory.resolve("cpu.stat");
         return Optional.of(
                 new CgroupCounter(
-                        () -> KernelFiles.field(KernelFiles.words(stat), "usage_usec") * 1_000,
-                        directory.resolve("cgroup.threads"),
+                        () -> formerNs + usageNs(directory),
+                        () -> directory.resolve("cgroup.threads"),
                         proc));
+    }
+
+    private static long usageNs(final Path group) {
+        return KernelFiles.field(KernelFiles.words(group.resolve("cpu.stat")), "usage_usec")
+                * 1_000;
     }
 
     @Override
@@ -142,7 +192,7 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
 
     @Override
     public void limitMemory(final long bytes) throws IOException {
-        KernelFiles.write(directory.resolve("memory.max"), bytes);
+        KernelFiles.write(directory.resolve("memory.max"), Math.max(0, bytes - formerBytes));
         KernelFiles.writeIfThere(directory.resolve("memory.swap.max"), 0);
         KernelFiles.writeIfThere(directory.resolve("memory.oom.group"), 1);
         weigh(directory, bytes);
@@ -158,7 +208,8 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
     @Override
     public long peakMemoryBytes() {
         final long peak = KernelFiles.number(directory.resolve("memory.peak"));
-        return peak > 0 ? peak : KernelFiles.number(directory.resolve("memory.current"));
+        return formerBytes
+                + (peak > 0 ? peak : KernelFiles.number(directory.resolve("memory.current")));
     }
 
     @Override

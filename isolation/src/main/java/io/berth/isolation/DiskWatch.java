@@ -60,6 +60,12 @@ final class DiskWatch implements AutoCloseable {
         guest.end().thenRun(() -> guests.remove(guest));
     }
 
+    /** Names the function that a spare has been given, if that guest is watched. */
+    void rename(final Guest guest, final GuestSpec spec) {
+        guests.computeIfPresent(
+                guest, (same, tmp) -> new Tmp(spec.tenant(), spec.function(), tmp.root()));
+    }
+
     private long spareBytes() {
         return disk.getUsableSpace() - reserveBytes;
     }

@@ -89,7 +89,24 @@ final class EntryScript {
             } &
             """;
 
+    private static final String HAS_NUL = "command and environment can't hold the character NUL";
+
     private EntryScript() {}
+
+    /** Refuses an environment that a shell cannot pass on. */
+    static void check(final Map<String, String> environment) throws IOException {
+        for (final Map.Entry<String, String> variable : environment.entrySet()) {
+            if (!NAME.matcher(variable.getKey()).matches()) {
+                throw new IOException(
+                        "the environment variable '"
+                                + variable.getKey()
+                                + "' needs a name of letters, digits and _ that begins with no digit");
+            }
+            if (variable.getValue().indexOf(0) >= 0) {
+                throw new IOException(HAS_NUL);
+            }
+        }
+    }
 
     /**
      * @param limitTasks whether to set the per-user process limit, which needs a dedicated user.
@@ -100,6 +117,7 @@ final class EntryScript {
             final String directory,
             final boolean limitTasks)
             throws IOException {
+        check(environment);
         final String limits = LIMITS.formatted(limitTasks ? TASKS : "");
         final String runtime = program(spec.command(), environment, directory);
         final String script =
@@ -111,7 +129,7 @@ final class EntryScript {
                                 extensions(spec.extensions(), environment, directory),
                                 ExtensionPipe.REPORT);
         if (script.indexOf(0) >= 0) {
-            throw new IOException("command and environment can't hold the character NUL");
+            throw new IOException(HAS_NUL);
         }
         return script;
     }
@@ -119,8 +137,7 @@ final class EntryScript {
     private static String extensions(
             final List<String> programs,
             final Map<String, String> environment,
-            final String directory)
-            throws IOException {
+            final String directory) {
         final Map<String, String> reduced = new TreeMap<>(environment);
         reduced.keySet().removeIf(name -> name.startsWith("_") || OF_RUNTIME.contains(name));
         final StringBuilder script = new StringBuilder();
@@ -137,16 +154,9 @@ final class EntryScript {
     private static String program(
             final List<String> command,
             final Map<String, String> environment,
-            final String directory)
-            throws IOException {
+            final String directory) {
         final List<String> variables = new ArrayList<>();
         for (final Map.Entry<String, String> variable : environment.entrySet()) {
-            if (!NAME.matcher(variable.getKey()).matches()) {
-                throw new IOException(
-                        "the environment variable '"
-                                + variable.getKey()
-                                + "' needs a name of letters, digits and _ that begins with no digit");
-            }
             variables.add(variable.getKey() + "=" + variable.getValue());
         }
         return PROGRAM.formatted(

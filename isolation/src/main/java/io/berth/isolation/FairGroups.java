@@ -87,7 +87,7 @@ final class FairGroups {
         return seat;
     }
 
-    /** Reserves a seat for a spare guest, in a new function group of the most recent tenant. */
+    /** Reserves a seat for a guest without a function, in a new group of the latest tenant. */
     synchronized Seat reserve() throws IOException {
         return seat(lastTenant == null || lastTenant.seats.isEmpty() ? null : lastTenant, null);
     }

@@ -27,6 +27,8 @@ final class GuestFiles {
     private static final int MAX_ENTRIES = 500;
 
     private static final Path BASH = Path.of("/bin/bash");
+    private static final Path HOSTS = Path.of("/etc/hosts");
+    private static final Path RESOLVER = Path.of("/etc/resolv.conf");
 
     /** Where the host's shell appears when bash covers it. It starts faster than bash. */
     private static final Path HOST_SHELL = Path.of("/var/berth/sh");
@@ -261,6 +263,11 @@ final class GuestFiles {
                 .isPresent();
     }
 
+    /** Returns the modification times of the host's files of which each guest gets a copy. */
+    static List<Long> timesOfCopiedFiles() {
+        return List.of(HOSTS.toFile().lastModified(), RESOLVER.toFile().lastModified());
+    }
+
     private static Map<String, String> etc(
             final GuestSpec spec, final long serial, final long user) {
         // Telemetry reaches an extension only at the sandbox's own address.
@@ -279,10 +286,10 @@ final class GuestFiles {
                 "127.0.0.1 localhost\n%1$s %2$s %2$s.localdomain\n".formatted(address, HOST_NAME)
                         + Family.IPV4.host
                         + " host.berth.internal\n"
-                        + KernelFiles.read(Path.of("/etc/hosts"))
+                        + KernelFiles.read(HOSTS)
                         + "\n",
                 "resolv.conf",
-                KernelFiles.read(Path.of("/etc/resolv.conf"))
+                KernelFiles.read(RESOLVER)
                                 .replaceAll(
                                         "(?m)^nameserver\\s+(127\\.\\S+|::1\\b)",
                                         "nameserver " + Family.NAME_SERVER)

@@ -99,6 +99,45 @@ public record GuestSpec(
                 List.of());
     }
 
+    /**
+     * Describes a {@link Spare} for this function, without anything that belongs to the function
+     * itself. Functions for which the results are equal can use the same spares.
+     *
+     * @param waiting a trusted program that waits for a function.
+     * @param variables the environment of that program.
+     */
+    public GuestSpec toSpare(final List<String> waiting, final Map<String, String> variables) {
+        return new GuestSpec(
+                waiting,
+                variables,
+                Path.of(GuestFiles.CODE),
+                readOnly,
+                memoryMb,
+                "",
+                "",
+                null,
+                tmpMb,
+                List.of(),
+                runtime,
+                isLegacy);
+    }
+
+    GuestSpec withFiles(final Path newCode, final Path newLayers) {
+        return new GuestSpec(
+                command,
+                environment,
+                newCode,
+                readOnly,
+                memoryMb,
+                tenant,
+                function,
+                newLayers,
+                tmpMb,
+                extensions,
+                runtime,
+                isLegacy);
+    }
+
     long memoryBytes() {
         return (long) memoryMb << 20;
     }

@@ -55,6 +55,10 @@ final class HostGuest implements Guest {
     private GuestCpu cpu;
     private volatile boolean frozen;
     private volatile boolean ending;
+    private volatile boolean isSpare;
+
+    /** Held while a spare changes its cgroups, so that they are not removed meanwhile. */
+    private final Object placing = new Object();
 
     /** Held during a freezer write, which can block. {@link #kill} never waits for this lock. */
     private final Object freezer = new Object();
@@ -85,9 +89,10 @@ final class HostGuest implements Guest {
         }
     }
 
-    /** Returns whether this spare is still usable, which includes an unchanged CPU affinity. */
+    /** Returns whether this guest can still get a function, which needs the same CPU affinity. */
     boolean isWaiting() {
-        return process.isAlive()
+        return !ending
+                && process.isAlive()
                 && port.isUp().getAsBoolean()
                 && Files.isDirectory(directory)
                 && affinity.equals(ProcFiles.affinity(ProcFiles.PROC));
@@ -96,12 +101,7 @@ final class HostGuest implements Guest {
     void start(final GuestSpec spec, final Consumer<Channel> accepted) throws IOException {
         final String entry;
         try {
-            entry =
-                    EntryScript.of(
-                            spec,
-                            environment(spec),
-                            parts.codePath(spec.code()),
-                            parts.confinement().hasNamespaces() && !limits.countsTasks());
+            entry = entryScript(spec, parts.codePath(spec.code()));
             parts.tmp().assign(this, spec, directory, process.pid());
             Files.writeString(
                     directory.resolve("start"),
@@ -128,6 +128,103 @@ final class HostGuest implements Guest {
             Programs.write(process, "\n" + entry);
         }
         threads.execute(this::supervise);
+    }
+
+    /** Starts the guest without a function; see {@link HostSpare}. */
+    void startAsSpare(final GuestSpec blank, final Consumer<Channel> accepted) throws IOException {
+        final String entry;
+        try {
+            entry = entryScript(blank, "/");
+            parts.tmp().assign(this, blank, directory, process.pid());
+            Files.writeString(
+                    directory.resolve("start"),
+                    limits.reserve(blank)
+                            + HostSpare.startScript(parts.confinement(), blank, serial, directory));
+            limits.limitMemory(blank.memoryBytes());
+            cpu.start(limits.cpuCounter(ProcFiles.PROC));
+        } catch (final IOException | RuntimeException failed) {
+            discard();
+            throw failed;
+        }
+        isSpare = true;
+        connections = accepted;
+        Programs.send(process, "\nprintf '\\0' >&2\n" + entry);
+        threads.execute(this::supervise);
+    }
+
+    /** Waits until the first shell of a spare runs in its sandbox. */
+    void awaitSandbox() throws IOException {
+        try (InputStream errors = process.getErrorStream()) {
+            Programs.awaitReady(process, errors);
+        }
+    }
+
+    /** Gives a spare its function's limits and connections, and returns its environment. */
+    Map<String, String> adopt(final GuestSpec function, final Consumer<Channel> accepted)
+            throws IOException {
+        final Map<String, String> environment = environment(function);
+        EntryScript.check(environment);
+        // In an ordinary start, the shell sets this variable.
+        environment.putIfAbsent("PWD", GuestFiles.CODE);
+        thaw();
+        synchronized (placing) {
+            if (ending) {
+                throw new IOException("the spare sandbox has ended");
+            }
+            limits.adopt(function);
+        }
+        parts.tmp().rename(this, function);
+        connections = accepted;
+        isSpare = false;
+        return environment;
+    }
+
+    /** Completes the move of an adopted spare to its function's CPU group, on another thread. */
+    synchronized void settleLater(final GuestSpec function) {
+        if (!ending) {
+            threads.execute(() -> settle(function));
+        }
+    }
+
+    private void settle(final GuestSpec function) {
+        try {
+            synchronized (placing) {
+                if (!ending) {
+                    limits.settle(function);
+                }
+            }
+        } catch (final IOException failed) {
+            parts.warnings()
+                    .accept(
+                            "killing a sandbox of %s/%s, which cannot join its function's cgroup: %s"
+                                    .formatted(
+                                            function.tenant(),
+                                            function.function(),
+                                            failed.getMessage()));
+            kill();
+        }
+    }
+
+    boolean isSpare() {
+        return isSpare;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Returns the ID of the guest's outermost process, which is not in the sandbox. */
+    long pid() {
+        return process.pid();
+    }
+
+    private String entryScript(final GuestSpec spec, final String workingDirectory)
+            throws IOException {
+        return EntryScript.of(
+                spec,
+                environment(spec),
+                workingDirectory,
+                parts.confinement().hasNamespaces() && !limits.countsTasks());
     }
 
     private Map<String, String> environment(final GuestSpec spec) throws IOException {
@@ -205,7 +302,9 @@ final class HostGuest implements Guest {
             }
             channels.forEach(channel -> channel.close().awaitUninterruptibly());
             if (limits != null) {
-                limits.remove();
+                synchronized (placing) {
+                    limits.remove();
+                }
             }
             Workspace.remove(directory);
         } catch (final IOException left) {

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 
-/** The running guests of one confinement, and a spare guest for the next start. Thread safe. */
+/** The running guests of one confinement, and one prepared for the next start. Thread safe. */
 final class HostGuests implements AutoCloseable {
     private final HostLauncher.Parts parts;
     private final ExecutorService threads =
@@ -25,7 +25,7 @@ final class HostGuests implements AutoCloseable {
     /** Launches hold the read lock, so that {@link #close} waits for them. */
     private final ReadWriteLock gate = new ReentrantReadWriteLock();
 
-    private CompletableFuture<Optional<HostGuest>> spare;
+    private CompletableFuture<Optional<HostGuest>> next;
     private long lastSerial;
     private boolean closed;
 
@@ -33,37 +33,60 @@ final class HostGuests implements AutoCloseable {
         this.parts = parts;
     }
 
+    /** One way to start a prepared guest. It cleans the guest up if it fails. */
+    private interface Start<T> {
+        T of(HostGuest guest) throws IOException;
+    }
+
     Guest launch(final GuestSpec spec, final Consumer<Channel> connections) throws IOException {
+        return launch(
+                guest -> {
+                    guest.start(spec, connections);
+                    return guest;
+                });
+    }
+
+    HostSpare launchSpare(final GuestSpec blank, final Consumer<Channel> connections)
+            throws IOException {
+        return launch(guest -> new HostSpare(guest, blank, connections, parts.ledger()));
+    }
+
+    private <T> T launch(final Start<T> start) throws IOException {
         gate.readLock().lock();
         try {
             if (closed) {
                 throw new IOException("the worker is shutting down");
             }
-            HostGuest ready = takeSpare().join().orElse(null);
+            HostGuest ready = takeNext().join().orElse(null);
             if (ready != null && !ready.isWaiting()) {
                 ready.discard();
                 ready = null;
             }
             final HostGuest guest = ready == null ? prepare() : ready;
-            guest.start(spec, connections);
+            final T result = start.of(guest);
             started.add(guest);
             guest.end().thenRun(() -> started.remove(guest));
-            orderSpare();
-            return guest;
+            orderNext();
+            return result;
         } finally {
             gate.readLock().unlock();
         }
     }
 
-    private synchronized CompletableFuture<Optional<HostGuest>> takeSpare() {
-        final CompletableFuture<Optional<HostGuest>> taken = spare;
-        spare = null;
+    /** Adds the CPU time of spares to the ledger, since no sandbox reads it yet. */
+    void measureSpares() {
+        started.stream().filter(HostGuest::isSpare).forEach(Guest::cpuTime);
+    }
+
+    private synchronized CompletableFuture<Optional<HostGuest>> takeNext() {
+        final CompletableFuture<Optional<HostGuest>> taken = next;
+        next = null;
         return taken == null ? CompletableFuture.completedFuture(Optional.empty()) : taken;
     }
 
-    private synchronized void orderSpare() {
-        if (spare == null) {
-            spare =
+    private synchronized void orderNext() {
+        if (next == null) {
+            next =
                     CompletableFuture.supplyAsync(
                             () -> {
                                 try {
@@ -108,7 +131,7 @@ final class HostGuests implements AutoCloseable {
         closed = true;
         gate.writeLock().unlock();
         started.forEach(Guest::kill);
-        takeSpare().join().ifPresent(HostGuest::discard);
+        takeNext().join().ifPresent(HostGuest::discard);
         CompletableFuture.allOf(started.stream().map(Guest::end).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, Programs.PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join();

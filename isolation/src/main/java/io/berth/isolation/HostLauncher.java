@@ -43,6 +43,12 @@ final class HostLauncher implements Launcher {
     private Parts parts;
     private HostGuests guests;
 
+    /** Held during the trial of a spare, and guards {@link #haveSparesWorked}. */
+    private final Object spareTrial = new Object();
+
+    private boolean haveSparesWorked;
+    private volatile boolean haveSparesFailed;
+
     /** The components that all guests of a launcher share. */
     record Parts(
             Confinement confinement,
@@ -178,21 +184,15 @@ final class HostLauncher implements Launcher {
 
     @Override
     public void check() throws IOException {
-        final Guest trial =
-                launch(
-                        new GuestSpec(
-                                List.of("true"),
-                                Map.of(),
-                                Path.of("/usr"),
-                                List.of(),
-                                TRIAL_MEMORY_MB,
-                                "",
-                                ""),
-                        Channel::close);
+        final Guest trial = launch(trialSpec(Path.of("/usr"), "true"), Channel::close);
         Programs.await(chosen.toString(), trial.end()::isDone);
         if (trial.end().join().number() != 0) {
             throw new IOException(chosen + " fails (" + Programs.said(trial.output()) + ")");
         }
+    }
+
+    private static GuestSpec trialSpec(final Path code, final String... command) {
+        return new GuestSpec(List.of(command), Map.of(), code, List.of(), TRIAL_MEMORY_MB, "", "");
     }
 
     private Confinement confinement(final LauncherKind kind) throws IOException {
@@ -252,7 +252,65 @@ final class HostLauncher implements Launcher {
     }
 
     @Override
+    public boolean canUseSpare(final GuestSpec function) {
+        return chosen == LauncherKind.BUBBLEWRAP && !haveSparesFailed && HostSpare.suits(function);
+    }
+
+    @Override
+    public Spare launchSpare(final GuestSpec blank, final Consumer<Channel> connections)
+            throws IOException {
+        synchronized (spareTrial) {
+            if (!canUseSpare(blank)) {
+                throw new IOException("this launcher has no spare sandboxes for such a function");
+            }
+            if (!haveSparesWorked) {
+                requireSpares();
+                haveSparesWorked = true;
+            }
+        }
+        return guests.launchSpare(blank, connections);
+    }
+
+    private void requireSpares() throws IOException {
+        try {
+            trySpare();
+        } catch (final IOException first) {
+            // A host that cannot start any guest may recover, and may just have done so.
+            check();
+            try {
+                trySpare();
+            } catch (final IOException failed) {
+                haveSparesFailed = true;
+                warnings.accept(
+                        "cold starts are slower, since spare sandboxes do not work here: "
+                                + failed.getMessage());
+                throw failed;
+            }
+        }
+    }
+
+    private void trySpare() throws IOException {
+        final Path empty = workspace.createPart("trial");
+        try {
+            final GuestSpec function = trialSpec(empty, "sleep", "infinity");
+            final HostSpare spare =
+                    guests.launchSpare(
+                            function.toSpare(function.command(), Map.of()), Channel::close);
+            try {
+                spare.assign(function, Channel::close);
+                spare.requireMounts();
+            } finally {
+                spare.guest().kill();
+                spare.guest().end().join();
+            }
+        } finally {
+            Workspace.remove(empty);
+        }
+    }
+
+    @Override
     public LauncherCpu cpuTime() {
+        guests.measureSpares();
         return ledger.total(parts.network().cpuNs(), areGuestsNiced);
     }
 

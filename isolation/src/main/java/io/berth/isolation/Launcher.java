@@ -38,6 +38,22 @@ public interface Launcher extends AutoCloseable {
     Guest launch(GuestSpec spec, Consumer<Channel> connections) throws IOException;
 
     /**
+     * Returns whether a {@link Spare} can serve this function, as far as is known. Does not block.
+     */
+    boolean canUseSpare(GuestSpec function);
+
+    /**
+     * Starts a guest that has no function yet, and blocks until its sandbox exists. The command
+     * starts in the root directory. The first call also tests whether the host can run spares; if
+     * it cannot, {@link #canUseSpare} returns false from then on.
+     *
+     * @param blank the result of {@link GuestSpec#toSpare}.
+     * @param connections as for {@link #launch}, until the spare is given a function.
+     * @throws IOException with a readable one-line message. Nothing is left behind.
+     */
+    Spare launchSpare(GuestSpec blank, Consumer<Channel> connections) throws IOException;
+
+    /**
      * Returns the cumulative CPU time of guests and helper programs. A running guest counts as of
      * the last call of its {@link Guest#cpuTime}. This method reads files.
      */

@@ -27,6 +27,21 @@ interface Limits {
      */
     String assign(GuestSpec spec, long pid) throws IOException;
 
+    /**
+     * Takes the place of {@link #assign} for a spare, which gets a CPU group of no function.
+     *
+     * @return commands that the shell must run before it starts the guest.
+     */
+    default String reserve(final GuestSpec blank) throws IOException {
+        return "";
+    }
+
+    /** Does the part of moving a spare to its function's group that must precede the function. */
+    default void adopt(final GuestSpec function) throws IOException {}
+
+    /** Does the rest of that move, while the function is already running. */
+    default void settle(final GuestSpec function) throws IOException {}
+
     /** Sets the memory limit. Must be called after {@link #assign}. */
     void limitMemory(long bytes) throws IOException;
 

@@ -130,6 +130,13 @@ final class TmpDisks implements AutoCloseable {
         watch.add(guest, spec, mounted);
     }
 
+    /** Records the function that a spare has been given, for the warning about a full disk. */
+    void rename(final Guest guest, final GuestSpec spec) {
+        if (watch != null) {
+            watch.rename(guest, spec);
+        }
+    }
+
     private static Object device(final Path path) throws IOException {
         return Files.getAttribute(path, "unix:dev");
     }

@@ -240,6 +240,8 @@ class LauncherContractTest {
                 [ "$(/opt/id -u)" = "$(id -u)" ] && echo same user
                 echo $(grep -E 'CapPrm|NoNewPrivs|Seccomp:' /proc/self/status)
                 """);
+        Files.deleteIfExists(layers.resolve("absolute"));
+        Files.deleteIfExists(layers.resolve("relative"));
         Files.createSymbolicLink(layers.resolve("absolute"), secret);
         Files.createSymbolicLink(layers.resolve("relative"), layers.relativize(secret));
         Programs.run(List.of("install", "-m", "6755", "/usr/bin/id", layers.toString()), "");
@@ -261,6 +263,128 @@ class LauncherContractTest {
                 "755 read-only",
                 scripts.run(
                         "echo $(stat -c %a /opt) $(ls -A /opt) $(touch /opt/new 2>/dev/null || echo read-only)"));
+    }
+
+    @Test
+    void shouldConfineASpareLikeAnyGuest() throws IOException {
+        assertSparesConfined(scripts(LauncherKind.BUBBLEWRAP));
+    }
+
+    static void assertSparesConfined(final Scripts scripts) throws IOException {
+        final String describe =
+                "env | grep -v ^_= | sort; ulimit -a; umask; cat /proc/self/oom_score_adj; grep -E '^(Cap|Seccomp|SigIgn)' /proc/self/status; ls -A /var /opt; "
+                        + Scripts.ASK_WORKER;
+        final String ordinary = scripts.run(describe);
+        scripts.usesSpares = true;
+        try {
+            assertEquals(ordinary, scripts.run(describe));
+            assertConfined(scripts);
+            assertLayerConfined(scripts);
+        } finally {
+            scripts.usesSpares = false;
+        }
+    }
+
+    @Test
+    void shouldShowASpareOnlyTheFilesOfItsOneFunction() throws IOException {
+        final Scripts scripts = scripts(LauncherKind.BUBBLEWRAP);
+        final GuestSpec spec = scripts.spec("", Map.of());
+        final Path first = Scripts.writable(directory.resolve("a b\n/first"), "").getParent();
+        final Path second = Scripts.writable(directory.resolve("c/second"), "").getParent();
+        final Scripts.Waiting one = scripts.spareFor(spec);
+        final Scripts.Waiting other = scripts.spareFor(spec);
+        final Scripts.Waiting unused = scripts.spareFor(spec);
+        assertTrue(one.spare().isUsable());
+
+        other.spare().guest().freeze();
+        one.spare().assign(spec.withFiles(first, null), Channel::close);
+        other.spare().assign(spec.withFiles(second, second), Channel::close);
+
+        assertFalse(one.spare().isUsable());
+        assertThrows(
+                IOException.class,
+                () -> one.spare().assign(spec.withFiles(second, null), Channel::close));
+        final String list = "echo $(find /var/task /opt -mindepth 1)";
+        assertEquals("/var/task/first", Scripts.outputOf(one.tell(list)));
+        assertEquals("/var/task/second /opt/second", Scripts.outputOf(other.tell(list)));
+        assertEquals("", Scripts.outputOf(unused.tell(list)));
+    }
+
+    @Test
+    void shouldLetASpareLoadLibrariesThatItsFunctionBrings() throws IOException {
+        final Scripts scripts = scripts(LauncherKind.BUBBLEWRAP);
+        final Path code = directory.resolve("libraries");
+        Scripts.writable(code.resolve("lib/libmine.so"), "x");
+        final GuestSpec spec = scripts.spec("", Map.of()).withFiles(Scripts.readable(code), null);
+        final Scripts.Waiting waiting =
+                scripts.spareFor(spec, Map.of("LD_LIBRARY_PATH", "/var/task/lib:/opt/lib"));
+
+        waiting.spare().assign(spec, Channel::close);
+
+        // The linker names the file only if it has found it.
+        final String said = Scripts.outputOf(waiting.tell("ls /opt; enable -f libmine.so mine"));
+        assertTrue(said.matches("bash.*/var/task/lib/libmine.so.*"), said);
+    }
+
+    @Test
+    void shouldKillASpareThatCannotServeItsFunction() throws IOException {
+        final Scripts scripts = scripts(LauncherKind.BUBBLEWRAP);
+        final GuestSpec spec = scripts.spec("", Map.of());
+        final Map<String, GuestSpec> byReason =
+                Map.of(
+                        "cannot be mounted: No such file",
+                        spec.withFiles(scripts.code, directory.resolve("missing")),
+                        "another kind of function",
+                        scripts.spec(List.of(), null, 80),
+                        "'a b' needs a name",
+                        scripts.spec("", Map.of("a b", "")));
+        for (final String reason : byReason.keySet()) {
+            final Scripts.Waiting waiting = scripts.spareFor(spec);
+            final String message =
+                    assertThrows(IOException.class, () -> waiting.run(byReason.get(reason)))
+                            .getMessage();
+            assertTrue(message.contains(reason), message);
+            assertEquals(Cause.KILLED, Scripts.endOf(waiting.spare().guest()).cause());
+        }
+    }
+
+    @EachKind
+    void shouldOfferSparesOnlyWhereTheyWork(final LauncherKind kind) throws IOException {
+        final Scripts scripts = scripts(kind);
+        final GuestSpec inOpt = scripts.spec("", Map.of(), Path.of("/opt/python"));
+        assertEquals(
+                kind == LauncherKind.BUBBLEWRAP,
+                scripts.launcher.canUseSpare(scripts.spec("", Map.of())));
+        assertFalse(scripts.launcher.canUseSpare(inOpt));
+        assertThrows(IOException.class, () -> scripts.spareFor(inOpt));
+    }
+
+    @Test
+    void shouldCountWhatASpareHasAllocatedAgainstItsFunction() throws IOException {
+        Scripts.assumeCgroups();
+        final Scripts scripts = scripts(LauncherKind.BUBBLEWRAP);
+        // A function that already has a guest makes the spare change its cgroup.
+        final Guest neighbour = scripts.start("sleep 100");
+        try {
+            final GuestSpec spec = scripts.spec("", Map.of());
+            final Scripts.Waiting waiting = scripts.spareFor(spec);
+            final String fill = "dd if=/dev/zero bs=36M count=1 status=none | ";
+            final Guest guest =
+                    waiting.tell(
+                            fill
+                                    + "{ head -c 1 >/dev/null; echo held; until [ -e /var/task/go ]; do sleep 0.01; done; "
+                                    + fill
+                                    + "wc -c; }; exit 1");
+            assertEquals("held", Scripts.nextLine(guest.output()));
+
+            final Path code = Scripts.writable(directory.resolve("memory/go"), "").getParent();
+            waiting.spare().assign(spec.withFiles(code, null), Channel::close);
+
+            assertEquals(Cause.OUT_OF_MEMORY, Scripts.endOf(guest).cause());
+        } finally {
+            neighbour.kill();
+            Scripts.endOf(neighbour);
+        }
     }
 
     @ParameterizedTest

@@ -69,6 +69,9 @@ class OrdinaryUserTest {
             LauncherContractTest.assertConfined(scripts);
             LauncherContractTest.assertLayerConfined(scripts);
             assertFalse(scripts.hasTmpOnDisk());
+            if (arguments[1].equals(LauncherKind.BUBBLEWRAP.name())) {
+                LauncherContractTest.assertSparesConfined(scripts);
+            }
             assertEquals(
                     "32",
                     scripts.run(

@@ -12,9 +12,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,6 +32,16 @@ final class Scripts implements AutoCloseable {
     final Path code;
     final Path state;
     final List<String> warnings = new CopyOnWriteArrayList<>();
+
+    /** Waits for shell commands from the worker. */
+    private static final List<String> WAITING =
+            List.of(
+                    "bash",
+                    "-c",
+                    "read -r -d '' line </dev/tcp/${AWS_LAMBDA_RUNTIME_API/://}; eval \"$line\"");
+
+    /** Whether {@link #start} launches a spare, and then gives it the function. */
+    boolean usesSpares;
 
     Scripts(final IsolationSettings settings, final Path directory, final boolean useCgroups)
             throws IOException {
@@ -157,7 +169,36 @@ final class Scripts implements AutoCloseable {
     }
 
     Guest start(final GuestSpec spec) throws IOException {
-        return launcher.launch(spec, saying("worker"));
+        return usesSpares ? spareFor(spec).run(spec) : launcher.launch(spec, saying("worker"));
+    }
+
+    /** A spare whose shell is waiting on its connection, as a runtime's bootstrap would. */
+    record Waiting(Spare spare, Channel channel) {
+        Guest run(final GuestSpec function) throws IOException {
+            final List<String> command = new ArrayList<>(List.of("env", "-i"));
+            spare.assign(function, saying("worker"))
+                    .forEach((name, value) -> command.add(name + "=" + value));
+            command.addAll(function.command());
+            return tell("cd /var/task; exec " + Programs.line(command));
+        }
+
+        Guest tell(final String commands) {
+            saying(commands + "\0").accept(channel);
+            return spare.guest();
+        }
+    }
+
+    Waiting spareFor(final GuestSpec function) throws IOException {
+        return spareFor(function, Map.of());
+    }
+
+    Waiting spareFor(final GuestSpec function, final Map<String, String> environment)
+            throws IOException {
+        final CompletableFuture<Channel> connection = new CompletableFuture<>();
+        final Spare spare =
+                launcher.launchSpare(function.toSpare(WAITING, environment), connection::complete);
+        return new Waiting(
+                spare, connection.orTimeout(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS).join());
     }
 
     String run(final String script) throws IOException {
