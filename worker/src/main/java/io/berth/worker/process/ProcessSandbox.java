@@ -56,7 +56,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                     host.runtimes().prepare(spec, code, launcher, line -> log.note(null, line));
             final GuestSpec program = launch.guest();
             spec = launch.spec();
-            host.bytecode().compileLater(code, launch, launcher);
+            host.compiler().compileLater(code, launch, launcher);
             if (program.extensions().size() > Extensions.MAX_COUNT) {
                 fail(
                         StartProblem.of(

@@ -7,7 +7,7 @@ import io.berth.isolation.LauncherCpu;
 import io.berth.isolation.Launchers;
 import io.berth.worker.extension.Telemetry;
 import io.berth.worker.load.ProcessHost;
-import io.berth.worker.runtime.PythonBytecode;
+import io.berth.worker.runtime.CodeCompiler;
 import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
@@ -35,7 +35,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private final Supplier<CodeSource> source;
     private final Consumer<String> log;
     private final Runtimes runtimes;
-    private final PythonBytecode bytecode;
+    private final CodeCompiler compiler;
     private final SandboxDirectory directory;
     private final HostCheck check;
 
@@ -80,7 +80,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         this.source = source;
         this.log = log;
         runtimes = new Runtimes(settings.runtimes(), settings::makeDirectory);
-        bytecode = new PythonBytecode(log);
+        compiler = new CodeCompiler(log);
         directory = new SandboxDirectory(settings);
         check =
                 new HostCheck(
@@ -140,8 +140,8 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return eventLoop;
     }
 
-    PythonBytecode bytecode() {
-        return bytecode;
+    CodeCompiler compiler() {
+        return compiler;
     }
 
     Runtimes runtimes() {

@@ -87,7 +87,7 @@ public final class Runtimes {
                         site.extensions(),
                         bootstrap,
                         site.isLegacy());
-        return new Launch(guest, spec.withMismatch(mismatch), interpreter);
+        return new Launch(guest, spec.withMismatch(mismatch), interpreter, site.derived.missing());
     }
 
     private List<String> ofProgram(final Site site) throws IOException, NoEntryPoint {

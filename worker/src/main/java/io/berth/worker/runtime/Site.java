@@ -48,6 +48,9 @@ final class Site {
     /** Starts as the function's own variables. */
     final Map<String, String> environment;
 
+    /** The files that speed up this function's starts. */
+    final DerivedFiles derived;
+
     /** Receives lines for the function's log. */
     final Consumer<String> notes;
 
@@ -68,6 +71,7 @@ final class Site {
         manifest = code.manifest();
         layers = code.layers();
         taskRoot = launcher.codePath(this.code);
+        derived = new DerivedFiles(code, taskRoot);
         layersRoot = launcher.layersPath(layers);
         environment = new HashMap<>(manifest.environment());
         if (bootstrap != null) {
