@@ -49,4 +49,22 @@ interface ManagedRuntime {
 
     /** Returns the command, and adds the runtime's variables to the site's environment. */
     List<String> command(Site site, Interpreter interpreter) throws IOException, NoEntryPoint;
+
+    /**
+     * Returns how to start a spare sandbox that can later take this function, or null if none can.
+     *
+     * @param command the result of {@link #command}.
+     */
+    default SpareCommand spare(
+            final Site site, final Interpreter interpreter, final List<String> command) {
+        return null;
+    }
+
+    /**
+     * Returns whether the interpreter reads a variable before the bootstrap could set it. A spare
+     * starts with Berth's value, and a function with its own value cannot use a spare.
+     */
+    default boolean readsAtStart(final String variable) {
+        return false;
+    }
 }
