@@ -199,6 +199,7 @@ public final class PlacementClusteredService implements ClusteredService {
             final boolean isLeftOut = isLeftOut();
             if (Changes.isChange(buffer, offset, length)) {
                 storage.durability().onChange(cluster.logPosition());
+                window.changes().onChange();
             }
             // HoldCalls and SessionUse must reach the peer before the message's response.
             holder.onMessage(sessionId, buffer, offset, length);

@@ -29,6 +29,7 @@ public final class ServiceWindow {
     private final Queue<BiConsumer<CallJournal, PlacementCertifier>> questions =
             new ConcurrentLinkedQueue<>();
     private final DigestTrail trail = new DigestTrail();
+    private final ChangeSignal changes = new ChangeSignal();
     private Thread service;
     private volatile long position = -1;
     private volatile long workedNs;
@@ -41,9 +42,14 @@ public final class ServiceWindow {
         service = Thread.currentThread();
         workedNs = System.nanoTime();
         position = logPosition;
+        changes.poll(journal);
         for (int i = 0; i < QUESTIONS_A_TURN && !questions.isEmpty(); i++) {
             questions.remove().accept(journal, certifier);
         }
+    }
+
+    public ChangeSignal changes() {
+        return changes;
     }
 
     DigestTrail trail() {

@@ -36,6 +36,7 @@ import io.berth.node.aeron.ReleasingIdleStrategy;
 import io.berth.node.aeron.SetupRepeater;
 import io.berth.node.aeron.TermVersionCheck;
 import io.berth.node.aeron.TruncationGuard;
+import io.berth.node.control.HintSender;
 import io.berth.node.repair.NodeIntegrity;
 import io.berth.node.repair.NodeRejoin;
 import io.berth.node.repair.NodeRepair;
@@ -85,6 +86,7 @@ public final class BerthNode implements AutoCloseable {
     private StorageKeeper storageKeeper;
     private BackupKeeper backupKeeper;
     private CodeKeeper codeKeeper;
+    private HintSender hintSender;
     private KeyWatch keyWatch;
     private AccessKeeper accessKeeper;
 
@@ -120,6 +122,7 @@ public final class BerthNode implements AutoCloseable {
         node.codeKeeper = new CodeKeeper(context).start();
         context.integrity.start(node.codeKeeper.store());
         node.backupKeeper = BackupKeeper.startFor(context, node.codeKeeper);
+        node.hintSender = new HintSender(context.window(), node.codeKeeper.store()).start();
         node.accessKeeper = AccessKeeper.startFor(context);
         node.keyWatch = KeyWatch.start(context.configuration().keys(), context.log());
         return node;
@@ -141,6 +144,7 @@ public final class BerthNode implements AutoCloseable {
                 storageKeeper,
                 backupKeeper,
                 codeKeeper,
+                hintSender,
                 accessKeeper,
                 keyWatch,
                 ctx.integrity);

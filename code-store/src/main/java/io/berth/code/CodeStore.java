@@ -174,6 +174,10 @@ public final class CodeStore {
         }
     }
 
+    public synchronized boolean isEmpty() throws IOException {
+        return files().isEmpty();
+    }
+
     public synchronized boolean has(final CodeKey key) throws IOException {
         final String name = key.fileName();
         if (files().containsKey(name) && !Files.exists(directory.resolve(name))) {

@@ -87,6 +87,10 @@ public final class CallJournal {
         leads = isLeader;
     }
 
+    public boolean leads() {
+        return leads;
+    }
+
     /** Handles a snapshot load by assuming that a worker may just have been lost. */
     public void snapshotLoaded() {
         workerLostNs = state.nowNs();

@@ -21,6 +21,14 @@ public final class CellDirectory {
     /** A registered worker. The endpoint has the form {@code host:port}. */
     public record Worker(long id, String name, String endpoint, WorkerState state) {}
 
+    /**
+     * A worker that accepts new sandboxes.
+     *
+     * @param firstEpoch the registration epoch at which its process first registered.
+     * @param labels one bit for each label.
+     */
+    public record Candidate(long id, long firstEpoch, long labels, int memoryMb, long freeMb) {}
+
     CellDirectory(final PlacementCore core, final LogEntries entries) {
         this.entries = entries;
         state = core.state;
@@ -42,6 +50,35 @@ public final class CellDirectory {
             }
         }
         return workers;
+    }
+
+    /** Returns the workers that accept new sandboxes. */
+    public List<Candidate> candidates() {
+        final WorkerTable table = state.workers;
+        final List<Candidate> candidates = new ArrayList<>();
+        for (int worker = 0; worker < table.highWater(); worker++) {
+            if (table.isLive(worker) && state.isInUse(worker)) {
+                final int memoryMb = table.get(worker, WorkerTable.MEMORY_MB);
+                candidates.add(
+                        new Candidate(
+                                state.workerId(worker),
+                                table.get(worker, WorkerTable.FIRST_EPOCH),
+                                table.get(worker, WorkerTable.LABELS),
+                                memoryMb,
+                                (long) memoryMb - table.get(worker, WorkerTable.USED_MB)));
+            }
+        }
+        return candidates;
+    }
+
+    /** Returns one page of the process functions that were deployed after this timestamp. */
+    public RecentCode recentCode(final int from, final long deployedAfterNs) {
+        return RecentCode.page(state, from, deployedAfterNs);
+    }
+
+    /** Returns the wall-clock timestamp of the last log entry. */
+    public long timestampNs() {
+        return state.time.timestampNs();
     }
 
     /** Returns one page of the stored files that the state references. The first page is at 0. */
