@@ -64,6 +64,7 @@ import picocli.CommandLine.Option;
     BenchAllocCommand.class,
     BenchTransferCommand.class,
     BenchProcessCommand.class,
+    BenchColdCommand.class,
     BenchPerSandboxCommand.class,
     BenchFrontEndCommand.class,
     BenchBalanceCommand.class,

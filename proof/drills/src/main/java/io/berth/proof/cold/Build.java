@@ -1,0 +1,182 @@
+package io.berth.proof.cold;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.code.FileTrees;
+import io.berth.config.JdkAccess;
+import io.berth.control.ControlJson;
+import io.berth.ops.BerthCommand;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.local.LocalCluster;
+import io.berth.proof.harness.Harness;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A cluster of one node, one worker and one front end, which a build's own {@code berth} command
+ * starts with default settings. Any thread may call a function or close the cluster.
+ */
+final class Build implements AutoCloseable {
+    private static final String FUNCTIONS = "/2015-03-31/functions";
+    private static final int TIMEOUT_S = 30;
+    private static final int MAX_REASON = 300;
+
+    private final String name;
+    private final List<String> berth;
+    private final Path scratch = Files.createTempDirectory("berth-bench-");
+    private final Path directory = scratch.resolve("cluster");
+    private int port;
+    private int changes;
+    private boolean isClosed;
+
+    private Build(final String name, final List<String> berth) throws IOException {
+        this.name = name;
+        this.berth = berth;
+    }
+
+    static Build current() throws IOException {
+        return new Build(
+                "this build",
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        JdkAccess.FLAG,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        BerthCommand.class.getName()));
+    }
+
+    static Build baseline(final Path berth) throws IOException {
+        return new Build("the baseline", List.of(berth.toAbsolutePath().toString()));
+    }
+
+    /** Starts the processes that are not running, and waits until the cluster is ready. */
+    synchronized void start() throws IOException {
+        if (isClosed) {
+            throw new CheckFailed("stopped");
+        }
+        if (port == 0) {
+            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                port = free.getLocalPort();
+            }
+        }
+        final List<String> command = new ArrayList<>(berth);
+        command.addAll(List.of("cluster", "start", "--nodes=1", "--workers=1"));
+        command.addAll(List.of("--dir=" + directory, "--http=" + port));
+        final Path log = scratch.resolve("start.log");
+        final ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        // Both builds must run on the same Java, which is also that of the Java function.
+        builder.environment().put("BERTH_JAVA_HOME", System.getProperty("java.home"));
+        final Process process = builder.start();
+        process.onExit()
+                .completeOnTimeout(process, Harness.LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        if (process.isAlive()) {
+            process.destroy();
+            throw new CheckFailed(
+                    "%s did not start a cluster within %d s"
+                            .formatted(name, Harness.LIMIT.toSeconds()));
+        }
+        if (process.exitValue() != 0 || !LocalCluster.isIn(directory)) {
+            final String output = new String(Files.readAllBytes(log), UTF_8).strip();
+            throw new CheckFailed(
+                    name
+                            + " did not start a cluster: "
+                            + output.substring(output.lastIndexOf('\n') + 1));
+        }
+    }
+
+    /** Replaces the worker with a new process, which has neither code nor sandboxes. */
+    void restartWorker() throws IOException {
+        LocalCluster.open(directory).worker(0).stop(Harness.LIMIT);
+        start();
+    }
+
+    void create(final String function, final ColdFunction code) throws IOException {
+        send(
+                "POST",
+                FUNCTIONS,
+                ControlJson.write(
+                        Map.of(
+                                "FunctionName", function,
+                                "Role", "arn:aws:iam::000000000000:role/bench",
+                                "Runtime", code.runtime(),
+                                "Handler", code.handler(),
+                                "Timeout", TIMEOUT_S,
+                                "MemorySize", code.memoryMb(),
+                                "Code", Map.of("ZipFile", code.zip()))));
+    }
+
+    /** Stops the function's sandboxes by changing its timeout. Its code stays on the worker. */
+    void makeCold(final String function) throws IOException {
+        // The timeout must differ from the one before, and Lambda allows up to 900 s.
+        final int timeoutS = TIMEOUT_S + 1 + changes++ % 863;
+        send(
+                "PUT",
+                FUNCTIONS + "/" + function + "/configuration",
+                ControlJson.write(Map.of("Timeout", timeoutS)));
+    }
+
+    void delete(final String function) throws IOException {
+        send("DELETE", FUNCTIONS + "/" + function, new byte[0]);
+    }
+
+    /** Returns the call's duration in milliseconds. Throws unless the function succeeds. */
+    double call(final String function, final byte[] event) throws IOException {
+        final long fromNs = System.nanoTime();
+        send("POST", FUNCTIONS + "/" + function + "/invocations", event);
+        return (System.nanoTime() - fromNs) / 1e6;
+    }
+
+    private void send(final String method, final String path, final byte[] body)
+            throws IOException {
+        final HttpURLConnection http =
+                (HttpURLConnection)
+                        URI.create("http://127.0.0.1:" + port + path)
+                                .toURL()
+                                .openConnection(Proxy.NO_PROXY);
+        http.setRequestMethod(method);
+        http.setRequestProperty("Content-Type", "application/json");
+        http.setReadTimeout((int) Harness.LIMIT.toMillis());
+        if (body.length > 0) {
+            http.setDoOutput(true);
+            try (OutputStream out = http.getOutputStream()) {
+                out.write(body);
+            }
+        }
+        final int status = http.getResponseCode();
+        final boolean isRefused = status >= HttpURLConnection.HTTP_BAD_REQUEST;
+        try (InputStream in = isRefused ? http.getErrorStream() : http.getInputStream()) {
+            final byte[] response = in == null ? new byte[0] : in.readAllBytes();
+            if (isRefused || http.getHeaderField("X-Amz-Function-Error") != null) {
+                final String reason =
+                        new String(response, 0, Math.min(response.length, MAX_REASON), UTF_8);
+                throw new CheckFailed(
+                        "%s %s failed on %s with HTTP %d: %s"
+                                .formatted(method, path, name, status, reason.replace('\n', ' ')));
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        isClosed = true;
+        if (LocalCluster.isIn(directory)) {
+            LocalCluster.open(directory).stop();
+        }
+        FileTrees.delete(scratch);
+    }
+}
