@@ -101,7 +101,7 @@ final class HostGuest implements Guest {
     void start(final GuestSpec spec, final Consumer<Channel> accepted) throws IOException {
         final String entry;
         try {
-            entry = entryScript(spec, parts.codePath(spec.code()));
+            entry = entryScript(spec);
             parts.tmp().assign(this, spec, directory, process.pid());
             Files.writeString(
                     directory.resolve("start"),
@@ -134,7 +134,7 @@ final class HostGuest implements Guest {
     void startAsSpare(final GuestSpec blank, final Consumer<Channel> accepted) throws IOException {
         final String entry;
         try {
-            entry = entryScript(blank, "/");
+            entry = entryScript(blank);
             parts.tmp().assign(this, blank, directory, process.pid());
             Files.writeString(
                     directory.resolve("start"),
@@ -148,7 +148,8 @@ final class HostGuest implements Guest {
         }
         isSpare = true;
         connections = accepted;
-        Programs.send(process, "\nprintf '\\0' >&2\n" + entry);
+        // The first shell also changes its directory, so that the trial can check that it follows.
+        Programs.send(process, "\ncd " + GuestFiles.CODE + "; printf '\\0' >&2\n" + entry);
         threads.execute(this::supervise);
     }
 
@@ -218,12 +219,11 @@ final class HostGuest implements Guest {
         return process.pid();
     }
 
-    private String entryScript(final GuestSpec spec, final String workingDirectory)
-            throws IOException {
+    private String entryScript(final GuestSpec spec) throws IOException {
         return EntryScript.of(
                 spec,
                 environment(spec),
-                workingDirectory,
+                parts.codePath(spec.code()),
                 parts.confinement().hasNamespaces() && !limits.countsTasks());
     }
 

@@ -297,8 +297,8 @@ final class HostLauncher implements Launcher {
                     guests.launchSpare(
                             function.toSpare(function.command(), Map.of()), Channel::close);
             try {
-                spare.assign(function, Channel::close);
-                spare.requireMounts();
+                spare.assign(function.withFiles(empty, empty), Channel::close);
+                spare.requireShown(empty);
             } finally {
                 spare.guest().kill();
                 spare.guest().end().join();

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -31,37 +30,50 @@ final class HostSpare implements Spare {
 
     /**
      * Reads two paths and mounts them. A propagated mount keeps the flags with which it appears, so
-     * each is made read-only at a place that the guest cannot see. This is Perl because mount(8)
-     * cannot wait for its arguments, and starting it takes 4 ms.
+     * each is made read-only at a place that the guest cannot see.
+     *
+     * <p>The guest's working directory would stay the covered placeholder, and a JVM cannot change
+     * it. The helper therefore makes the placeholder its own root and calls pivot_root, which moves
+     * every process that works in that directory to the code. That call leaves the placeholder on
+     * top. Covering it again is quicker than unmounting it, which waits for all CPUs.
+     *
+     * <p>This is Perl because mount(8) cannot wait for its arguments, and starting it takes 4 ms.
      */
     private static final String HELPER =
             """
-            my ($mount, $statfs, $share) = @ARGV;
+            my ($mount, $statfs, $setns, $pivot_root, $share, $guest) = @ARGV;
             my ($rdonly, $nosuid, $nodev, $noexec, $remount, $bind) = (1, 2, 4, 8, 32, 4096);
-            sub attach {
-              my ($source, $target, $flags) = @_;
-              syscall($mount, $source, $target, 0, $flags, 0) == 0 or die "$!\\n";
+            sub call {
+              my ($number, @arguments) = @_;
+              syscall($number, @arguments) == 0 or die "$!\\n";
             }
+            open(my $namespace, "<", "$guest/ns/mnt") or die "$!\\n";
+            opendir(my $placeholder, "$guest/root/var/task") or die "$!\\n";
             ($/, $|) = ("\\0", 1);
             print "\\0";
             my @sources = (scalar <STDIN>, scalar <STDIN>);
             chomp(@sources) == 2 or exit;
             for my $target ("var/task", "opt") {
               my ($stage, $status) = ("$share/stage/$target", "\\0" x 120);
-              attach(shift @sources, $stage, $bind);
+              call($mount, shift @sources, $stage, 0, $bind, 0);
               syscall($statfs, $stage, $status) == 0 or die "$!\\n";
-              my $kept = unpack("x80 Q", $status) & $noexec;
-              attach("", $stage, $remount | $bind | $rdonly | $nosuid | $nodev | $kept);
-              attach($stage, "$share/$target", $bind);
+              my $flags = $rdonly | $nosuid | $nodev | (unpack("x80 Q", $status) & $noexec);
+              call($mount, 0, $stage, 0, $remount | $bind | $flags, 0);
+              call($mount, $stage, "$share/$target", 0, $bind, 0);
             }
+            call($setns, fileno($namespace), 0);
+            opendir(my $code, "/var/task") or die "$!\\n";
+            chdir($placeholder) && chroot(".") && chdir($code) or die "$!\\n";
+            call($pivot_root, ".", ".");
+            call($mount, ".", ".", 0, $bind, 0);
             print "\\0";
             """;
 
-    /** The numbers of the system calls mount and statfs. */
+    /** The numbers of the system calls mount, statfs, setns and pivot_root. */
     private static final List<String> CALLS =
             System.getProperty("os.arch").equals("aarch64")
-                    ? List.of("40", "43")
-                    : List.of("165", "137");
+                    ? List.of("40", "43", "268", "41")
+                    : List.of("165", "137", "308", "155");
 
     private final HostGuest guest;
     private final GuestSpec blank;
@@ -150,7 +162,16 @@ final class HostSpare implements Spare {
         command.addAll(List.of(Programs.require("perl", "perl-base"), "-e", HELPER));
         command.addAll(CALLS);
         command.add(share.toString());
+        command.add(firstProcess().toString());
         return command;
+    }
+
+    /** Returns the /proc directory of the sandbox's first process. */
+    private Path firstProcess() throws IOException {
+        return PidFile.in(guest.directory())
+                .unchecked()
+                .map(shell -> ProcFiles.PROC.resolve(Long.toString(shell.pid())))
+                .orElseThrow(() -> new IOException("the spare sandbox has ended"));
     }
 
     @Override
@@ -206,19 +227,20 @@ final class HostSpare implements Spare {
         }
     }
 
-    /** Checks that the kernel has passed both mounts on to the sandbox, with their flags. */
-    void requireMounts() throws IOException {
-        final Optional<ProcessHandle> shell = PidFile.in(guest.directory()).unchecked();
-        final String table =
-                shell.map(process -> ProcFiles.PROC.resolve(process.pid() + "/mountinfo"))
-                        .map(KernelFiles::read)
-                        .orElse("");
+    /** Checks that the sandbox sees a directory as both its code and its layers, read-only. */
+    void requireShown(final Path directory) throws IOException {
+        final Path shell = firstProcess();
+        final String table = KernelFiles.read(shell.resolve("mountinfo"));
         for (final Path path : ATTACHED) {
-            // One mount is the placeholder, and the other covers it.
-            if (table.lines().filter(line -> line.contains(" " + path + " ro,nosuid,nodev")).count()
-                    != 2) {
+            if (!Files.isSameFile(directory, Path.of(shell + "/root" + path))
+                    || table.lines()
+                            .filter(line -> line.contains(" " + path + " "))
+                            .anyMatch(line -> !line.contains(" ro,nosuid,nodev"))) {
                 throw new IOException("no read-only mount appears at " + path);
             }
+        }
+        if (!Files.isSameFile(directory, shell.resolve("cwd"))) {
+            throw new IOException("the working directory does not follow the code");
         }
     }
 }

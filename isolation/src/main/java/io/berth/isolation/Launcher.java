@@ -43,9 +43,9 @@ public interface Launcher extends AutoCloseable {
     boolean canUseSpare(GuestSpec function);
 
     /**
-     * Starts a guest that has no function yet, and blocks until its sandbox exists. The command
-     * starts in the root directory. The first call also tests whether the host can run spares; if
-     * it cannot, {@link #canUseSpare} returns false from then on.
+     * Starts a guest that has no function yet, and blocks until its sandbox exists. The first call
+     * also tests whether the host can run spares; if it cannot, {@link #canUseSpare} returns false
+     * from then on.
      *
      * @param blank the result of {@link GuestSpec#toSpare}.
      * @param connections as for {@link #launch}, until the spare is given a function.

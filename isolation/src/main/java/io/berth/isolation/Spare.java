@@ -25,8 +25,9 @@ public interface Spare {
      * Thaws the guest, shows it a function's code and layers, and gives it the function's CPU
      * share. Blocks for about a millisecond, however many files there are.
      *
-     * <p>The program must then change to the code's directory, replace its environment, and forget
-     * what it has learnt about that directory and the layers.
+     * <p>The code becomes the working directory of the guest's processes, unless they have changed
+     * theirs. The program must then replace its environment, and forget what it has learnt about
+     * that directory and the layers.
      *
      * @param function a spec from which {@link GuestSpec#toSpare} gives this spare's. Its command
      *     is not run.

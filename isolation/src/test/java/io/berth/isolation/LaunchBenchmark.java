@@ -2,11 +2,14 @@ package io.berth.isolation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LaunchBenchmark {
     private static final int ROUNDS = Integer.getInteger("berth.starts", 60);
 
-    /** Long enough for the spare sandbox to be made. */
+    /** Long enough for the next sandbox to be prepared. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(60);
 
     @LauncherContractTest.EachKind
@@ -37,6 +40,29 @@ class LaunchBenchmark {
             System.out.printf(
                     "%s: first byte after %.1f ms, of a bare process after %.1f ms (medians)%n",
                     kind, medianMs(launched), medianMs(bare));
+        }
+    }
+
+    @Test
+    void measureSpares(@TempDir final Path directory) throws IOException {
+        try (Scripts scripts = Scripts.of(LauncherKind.BUBBLEWRAP, directory)) {
+            final GuestSpec spec = scripts.spec("", Map.of());
+            final long[] assigned = new long[ROUNDS];
+            final long[] answered = new long[ROUNDS];
+            for (int round = 0; round < ROUNDS; round++) {
+                final Scripts.Waiting waiting = scripts.spareFor(spec);
+                LockSupport.parkNanos(PAUSE_NS);
+                final long begin = System.nanoTime();
+                waiting.spare().assign(spec, Channel::close);
+                assigned[round] = System.nanoTime() - begin;
+                final Guest guest = waiting.tell("echo");
+                assertEquals('\n', guest.output().read());
+                answered[round] = System.nanoTime() - begin;
+                Scripts.endOf(guest);
+            }
+            System.out.printf(
+                    "spare: assigned after %.1f ms, first byte after %.1f ms (medians)%n",
+                    medianMs(assigned), medianMs(answered));
         }
     }
 

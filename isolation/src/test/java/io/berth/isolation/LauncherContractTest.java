@@ -272,7 +272,7 @@ class LauncherContractTest {
 
     static void assertSparesConfined(final Scripts scripts) throws IOException {
         final String describe =
-                "env | grep -v ^_= | sort; ulimit -a; umask; cat /proc/self/oom_score_adj; grep -E '^(Cap|Seccomp|SigIgn)' /proc/self/status; ls -A /var /opt; "
+                "env | grep -v ^_= | sort; ulimit -a; umask; cat /proc/self/oom_score_adj; grep -E '^(Cap|Seccomp|SigIgn)' /proc/self/status; ls -A /var /opt . ..; pwd -P; "
                         + Scripts.ASK_WORKER;
         final String ordinary = scripts.run(describe);
         scripts.usesSpares = true;
@@ -304,9 +304,9 @@ class LauncherContractTest {
         assertThrows(
                 IOException.class,
                 () -> one.spare().assign(spec.withFiles(second, null), Channel::close));
-        final String list = "echo $(find /var/task /opt -mindepth 1)";
-        assertEquals("/var/task/first", Scripts.outputOf(one.tell(list)));
-        assertEquals("/var/task/second /opt/second", Scripts.outputOf(other.tell(list)));
+        final String list = "echo $(find . /var/task /opt -mindepth 1)";
+        assertEquals("./first /var/task/first", Scripts.outputOf(one.tell(list)));
+        assertEquals("./second /var/task/second /opt/second", Scripts.outputOf(other.tell(list)));
         assertEquals("", Scripts.outputOf(unused.tell(list)));
     }
 

@@ -179,7 +179,7 @@ final class Scripts implements AutoCloseable {
             spare.assign(function, saying("worker"))
                     .forEach((name, value) -> command.add(name + "=" + value));
             command.addAll(function.command());
-            return tell("cd /var/task; exec " + Programs.line(command));
+            return tell("exec " + Programs.line(command));
         }
 
         Guest tell(final String commands) {
