@@ -105,7 +105,7 @@ public record WorkerContext(
                         logDir.resolveSibling(
                                 "sandboxes-" + URLEncoder.encode(name, StandardCharsets.UTF_8)));
         final WorkerSettings settings =
-                settings(properties, name, endpoint.told())
+                settings(properties, name, endpoint.told(), processes.memoryMb())
                         .with(
                                 s ->
                                         s.labelsWithRuntimes =
@@ -174,13 +174,16 @@ public record WorkerContext(
     }
 
     private static WorkerSettings settings(
-            final ProcessProperties properties, final String name, final String endpoint) {
+            final ProcessProperties properties,
+            final String name,
+            final String endpoint,
+            final int memoryMb) {
         final WorkerSettings defaults =
                 WorkerSettings.defaults(
                         name,
                         endpoint,
                         properties.number("berth.worker.zone", 0, 0, 63),
-                        properties.number("berth.worker.memory.mb", 4_096, 1, 1 << 24),
+                        memoryMb,
                         maxSandboxes(properties));
         return defaults.with(
                 s -> {

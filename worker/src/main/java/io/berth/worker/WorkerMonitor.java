@@ -5,6 +5,7 @@ import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import io.berth.worker.load.HostLoad;
 import io.berth.worker.load.LoadMeter;
+import io.berth.worker.load.SpareCounts;
 import io.berth.worker.protocol.RegistrationState;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,19 @@ final class WorkerMonitor implements Monitored {
                         end.replace('-', '_'));
             }
             collectLoad(samples);
+            collectSpares(samples, meter.spareCounts());
         }
+    }
+
+    private static void collectSpares(final Samples samples, final SpareCounts spares) {
+        samples.add(
+                "berth_worker_spares", "Spare sandboxes that wait for a function", spares.ready());
+        samples.add(
+                "berth_worker_spares_failed_total", "Spare sandboxes that failed", spares.failed());
+        final String starts = "berth_worker_process_starts_total";
+        final String help = "Function processes launched, with and without a spare sandbox";
+        samples.add(starts, help, spares.startsWithSpare(), "spare", "yes");
+        samples.add(starts, help, spares.startsWithoutSpare(), "spare", "no");
     }
 
     private void collectLoad(final Samples samples) {

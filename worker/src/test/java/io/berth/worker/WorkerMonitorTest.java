@@ -77,6 +77,8 @@ class WorkerMonitorTest implements ProcessHost {
                 for (final String line :
                         new String[] {
                             "host_fault 1.0",
+                            "spares 0.0",
+                            "process_starts_total{spare=\"yes\"} 0.0",
                             "cpu_cores 1.5",
                             "cpu_speed 700.0",
                             "cpu_available_cores ",

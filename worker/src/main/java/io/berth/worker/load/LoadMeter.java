@@ -165,6 +165,11 @@ public final class LoadMeter implements AutoCloseable {
         return processes.fault();
     }
 
+    /** Returns {@link ProcessHost#spareCounts}. Thread safe. */
+    public SpareCounts spareCounts() {
+        return processes.spareCounts();
+    }
+
     /** Stops the meter's thread. Thread safe. */
     @Override
     public void close() {
@@ -233,6 +238,7 @@ public final class LoadMeter implements AutoCloseable {
                         nowNs,
                         processes.cpuTime(),
                         settings.speed() > 0 ? settings.speed() : speed.value());
+        processes.onLoad(latest);
         waiting = new Round(samples, latest);
         if (!isIdle) {
             waker.run();

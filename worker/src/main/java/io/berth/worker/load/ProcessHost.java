@@ -9,4 +9,11 @@ public interface ProcessHost {
 
     /** Returns a one-line reason why processes cannot start, or null. Only reads a field. */
     String fault();
+
+    /** Receives each measurement of the host, on the meter's thread. */
+    default void onLoad(final HostLoad load) {}
+
+    default SpareCounts spareCounts() {
+        return SpareCounts.NONE;
+    }
 }

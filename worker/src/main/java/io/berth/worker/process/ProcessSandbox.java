@@ -69,12 +69,15 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                                         + " extensions"));
             } else if (open(host.resources(), FunctionTraits.of(code.manifest(), program))) {
                 guest =
-                        launcher.launch(
-                                program,
-                                channel -> {
-                                    hasConnected = true;
-                                    RuntimeConnection.serve(session, channel, host.longHeads());
-                                });
+                        host.spares()
+                                .launch(
+                                        launcher,
+                                        launch,
+                                        channel -> {
+                                            hasConnected = true;
+                                            RuntimeConnection.serve(
+                                                    session, channel, host.longHeads());
+                                        });
                 guest.end().thenRun(code::close);
 
                 code = null;

@@ -6,13 +6,18 @@ import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherCpu;
 import io.berth.isolation.Launchers;
 import io.berth.worker.extension.Telemetry;
+import io.berth.worker.load.HostLoad;
 import io.berth.worker.load.ProcessHost;
+import io.berth.worker.load.SpareCounts;
 import io.berth.worker.runtime.CodeCompiler;
+import io.berth.worker.runtime.Launch;
+import io.berth.worker.runtime.NoEntryPoint;
 import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
+import io.berth.worker.spare.SparePool;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +43,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private final CodeCompiler compiler;
     private final SandboxDirectory directory;
     private final HostCheck check;
+    private final SparePool spares;
 
     /** Has at most one thread, so that a thaw never overtakes a freeze. It exits when idle. */
     private final Executor freezer =
@@ -81,6 +87,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         this.log = log;
         runtimes = new Runtimes(settings.runtimes(), settings::makeDirectory);
         compiler = new CodeCompiler(log);
+        spares = new SparePool(settings.spares(), settings.memoryMb(), log);
         directory = new SandboxDirectory(settings);
         check =
                 new HostCheck(
@@ -99,6 +106,24 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         check.watch();
         pool.execute(() -> sandbox.start(this));
         return sandbox;
+    }
+
+    /**
+     * Prepares for a function that may start soon: fetches its code, opens the launcher, installs
+     * its bootstrap and asks for spares. Blocks until then.
+     *
+     * @param code {@code TENANT/DIGEST}.
+     */
+    public void expect(final String code, final int memoryMb) throws IOException {
+        final SandboxSpec spec = new SandboxSpec(0, 0, 0, memoryMb, 1, 0, "", code, 0, false, "");
+        try (CodeCache.Code held = code(spec)) {
+            final Launcher opened = launcher();
+            final Launch launch = runtimes.prepare(spec, held, opened, line -> {});
+            spares.expect(opened, launch);
+            compiler.compileLater(held, launch, opened);
+        } catch (final NoEntryPoint ignored) {
+            // The function's first start reports it.
+        }
     }
 
     /** Acquires the function's code, which the spec names as {@code TENANT/DIGEST}. */
@@ -144,6 +169,10 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return compiler;
     }
 
+    SparePool spares() {
+        return spares;
+    }
+
     Runtimes runtimes() {
         return runtimes;
     }
@@ -166,6 +195,16 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return check.fault();
     }
 
+    @Override
+    public void onLoad(final HostLoad load) {
+        spares.onLoad(load);
+    }
+
+    @Override
+    public SpareCounts spareCounts() {
+        return spares.counts();
+    }
+
     Semaphore longHeads() {
         return longHeads;
     }
@@ -175,6 +214,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     public synchronized void close() {
         isClosed = true;
         check.close();
+        spares.close();
         if (launcher != null) {
             launcher.close();
         }

@@ -14,9 +14,16 @@ import java.util.Objects;
  *
  * @param directory the worker's private directory for code, bootstraps and launcher state.
  * @param cacheBytes the size limit of the code cache.
+ * @param memoryMb the worker's memory for sandboxes.
+ * @param spares the number of spare sandboxes for each interpreter and memory size in use.
  */
 public record ProcessSettings(
-        Path directory, long cacheBytes, RuntimeSettings runtimes, IsolationSettings isolation) {
+        Path directory,
+        long cacheBytes,
+        RuntimeSettings runtimes,
+        IsolationSettings isolation,
+        int memoryMb,
+        int spares) {
     /** The configuration key of {@link #directory}. */
     public static final String DIRECTORY = "berth.worker.sandbox.dir";
 
@@ -29,7 +36,9 @@ public record ProcessSettings(
                         .normalize(),
                 properties.size("berth.worker.code.cache", 2L << 30, 1L << 20, 1L << 40),
                 RuntimeSettings.read(properties),
-                IsolationSettings.of(properties));
+                IsolationSettings.of(properties),
+                properties.number("berth.worker.memory.mb", 4_096, 1, 1 << 24),
+                properties.number("berth.worker.spares", 2, 0, 16));
     }
 
     /** Creates the directory with owner-only access, as it holds functions' environments. */

@@ -18,6 +18,9 @@ final class LambdaEnvironment {
     static final List<String> SYSTEM_PROGRAMS =
             List.of("/usr/local/bin", "/usr/bin", "/bin", "/usr/local/sbin", "/usr/sbin", "/sbin");
 
+    /** The value of TZ unless a function sets its own. */
+    static final String ZONE = ":UTC";
+
     private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
     private static final String PLAIN_LOCALE = "C.UTF-8";
@@ -34,7 +37,7 @@ final class LambdaEnvironment {
                     Map.entry("AWS_XRAY_DAEMON_ADDRESS", "127.0.0.1:2000"),
                     Map.entry("_AWS_XRAY_DAEMON_ADDRESS", "127.0.0.1"),
                     Map.entry("_AWS_XRAY_DAEMON_PORT", "2000"),
-                    Map.entry("TZ", ":UTC"));
+                    Map.entry("TZ", ZONE));
 
     private static final String MULTIARCH =
             RuntimeSettings.ARCHITECTURE.replace("arm64", "aarch64") + "-linux-gnu";

@@ -10,14 +10,16 @@ import java.util.Map;
  * @param spec the sandbox, with its {@link SandboxSpec#mismatch} if there is one.
  * @param interpreter null if the function's code is a program.
  * @param missing the files, by name, that would speed up later starts and do not exist yet.
+ * @param spare null if the function cannot start in a spare sandbox.
  */
 public record Launch(
         GuestSpec guest,
         SandboxSpec spec,
         Interpreter interpreter,
-        Map<String, DerivedFile> missing) {
-    /** Describes a start that misses no derived file. */
+        Map<String, DerivedFile> missing,
+        SparePlan spare) {
+    /** Describes a start that misses no derived file, and uses no spare. */
     public Launch(final GuestSpec guest, final SandboxSpec spec, final Interpreter interpreter) {
-        this(guest, spec, interpreter, Map.of());
+        this(guest, spec, interpreter, Map.of(), null);
     }
 }

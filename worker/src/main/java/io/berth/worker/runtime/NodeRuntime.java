@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Node.js, with Berth's bootstrap. */
@@ -14,6 +16,10 @@ final class NodeRuntime implements ManagedRuntime {
             if (major < 18) console.log("Node 18 or newer is needed");
             else console.log("berth: " + major + "\\nberth: " + process.execPath);
             """;
+
+    /** Node itself does not read NODE_ENV, and the bootstrap makes it read NODE_PATH again. */
+    private static final Pattern AT_START =
+            Pattern.compile("(?!NODE_ENV$|NODE_PATH$)(NODE|UV|ICU)_.*");
 
     @Override
     public List<String> names() {
@@ -89,5 +95,16 @@ final class NodeRuntime implements ManagedRuntime {
         }
         command.add(site.runtimeRoot + "/bootstrap.cjs");
         return command;
+    }
+
+    @Override
+    public SpareCommand spare(
+            final Site site, final Interpreter interpreter, final List<String> command) {
+        return new SpareCommand(command, Map.of());
+    }
+
+    @Override
+    public boolean readsAtStart(final String variable) {
+        return AT_START.matcher(variable).matches();
     }
 }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Python, with Berth's bootstrap. */
@@ -22,6 +24,11 @@ final class PythonRuntime implements ManagedRuntime {
     /** Only these parts of a prefix are exposed, as it may be a user's home directory. */
     private static final List<String> OF_PREFIX =
             List.of("bin", "lib", "lib64", "ssl", "share/zoneinfo", "pyvenv.cfg");
+
+    /** The last two are for the .pth files of packages that hosts often have. */
+    private static final Pattern AT_START =
+            Pattern.compile(
+                    "_?PYTHON.*|__PYVENV_LAUNCHER__|SETUPTOOLS_USE_DISTUTILS|COVERAGE_PROCESS_.*");
 
     @Override
     public List<String> names() {
@@ -89,5 +96,16 @@ final class PythonRuntime implements ManagedRuntime {
                 "_BERTH_PATHS", List.of(site.inLayers(ofLayer), site.inDefaultLayer(ofLayer)));
         Bootstraps.describeFunction(site);
         return List.of(interpreter.program().toString(), "-Bs", site.runtimeRoot + "/bootstrap.py");
+    }
+
+    @Override
+    public SpareCommand spare(
+            final Site site, final Interpreter interpreter, final List<String> command) {
+        return new SpareCommand(command, Map.of());
+    }
+
+    @Override
+    public boolean readsAtStart(final String variable) {
+        return AT_START.matcher(variable).matches();
     }
 }

@@ -87,7 +87,9 @@ public final class Runtimes {
                         site.extensions(),
                         bootstrap,
                         site.isLegacy());
-        return new Launch(guest, spec.withMismatch(mismatch), interpreter, site.derived.missing());
+        final SparePlan spare = own == null ? null : SparePlan.of(site, interpreter, guest);
+        return new Launch(
+                guest, spec.withMismatch(mismatch), interpreter, site.derived.missing(), spare);
     }
 
     private List<String> ofProgram(final Site site) throws IOException, NoEntryPoint {

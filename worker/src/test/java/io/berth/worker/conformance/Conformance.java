@@ -37,6 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dberth.conformance.LANGUAGE=COMMAND} records them again first. The command must start
  * the client that fits {@code AWS_EXECUTION_ENV}, with the handler in {@code _HANDLER}. {@code
  * -Dberth.conformance.only=REGEX} selects cases by {@code FILE: NAME @ RUNTIME}.
+ *
+ * <p>Half of the cases start as they would in a spare sandbox. {@code
+ * -Dberth.conformance.spare=true} or {@code false} makes that all or none.
  */
 abstract class Conformance {
     private static final long PATIENCE_S = 30;
@@ -87,7 +90,8 @@ abstract class Conformance {
             final Map<String, String> recorded = recordings(file, cases);
             for (final HandlerCase each : selected(file, cases)) {
                 final Future<String> actual =
-                        pool.submit(() -> run(each, command(bootstrap, each.runtime)));
+                        pool.submit(
+                                () -> run(each, command(bootstrap, each.runtime), isInSpare(each)));
                 tests.add(
                         dynamicTest(
                                 title(file, each),
@@ -160,7 +164,8 @@ abstract class Conformance {
         if (client != null) {
             final Map<String, Future<String>> runs = new HashMap<>();
             for (final HandlerCase each : selected(file, cases)) {
-                runs.put(each.name, pool.submit(() -> run(each, List.of(client.split(" ")))));
+                runs.put(
+                        each.name, pool.submit(() -> run(each, List.of(client.split(" ")), false)));
             }
             final StringBuilder text = new StringBuilder();
             for (final HandlerCase each : cases) {
@@ -176,7 +181,14 @@ abstract class Conformance {
         return recorded;
     }
 
-    private String run(final HandlerCase each, final List<String> command) throws Exception {
+    private static boolean isInSpare(final HandlerCase each) {
+        final String chosen = System.getProperty("berth.conformance.spare");
+        return PlayedHandover.suits(each.environment)
+                && (chosen == null ? each.name.hashCode() % 2 == 0 : Boolean.parseBoolean(chosen));
+    }
+
+    private String run(final HandlerCase each, final List<String> command, final boolean isInSpare)
+            throws Exception {
         final Path root = Files.createTempDirectory(directory, "case").toRealPath();
         final Path code = Files.createDirectories(root.resolve("var/task"));
         for (final Map.Entry<String, byte[]> file : each.files.entrySet()) {
@@ -198,7 +210,7 @@ abstract class Conformance {
                             (name, value) ->
                                     builder.environment()
                                             .put(name, value.replace("$ROOT", root.toString())));
-            final Process process = builder.start();
+            final Process process = isInSpare ? PlayedHandover.start(builder) : builder.start();
             try {
                 final String end = awaitEnd(each, api, process);
                 return new Transcript(root.toString(), this::normalise)

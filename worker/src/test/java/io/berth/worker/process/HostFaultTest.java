@@ -190,6 +190,8 @@ class HostFaultTest extends RealProcesses {
         processes.close();
         final Properties file = new Properties();
         file.setProperty("berth.worker.isolation", launcher);
+        // A spare would let one more function start after the launcher has broken.
+        file.setProperty("berth.worker.spares", "0");
         final ProcessProperties properties =
                 new ProcessProperties(file, Map.of(), new Properties());
         processes =

@@ -14,6 +14,7 @@ import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.config.ProcessProperties;
 import io.berth.control.Sha256;
+import io.berth.isolation.GuestSpec;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
@@ -93,6 +94,16 @@ abstract class RealProcesses implements CodeSource {
     public void download(final String tenant, final String digest, final Path file)
             throws IOException {
         Files.write(file, get(tenant, digest));
+    }
+
+    /** Waits until a spare sandbox is ready. Skips the test on a host that cannot have one. */
+    void awaitSpare() throws IOException {
+        final GuestSpec any = new GuestSpec(List.of(), Map.of(), directory, List.of(), 128, "", "");
+        driver.await(
+                () ->
+                        processes.spareCounts().ready() > 0
+                                || !assertDoesNotThrow(processes::launcher).canUseSpare(any));
+        assumeTrue(processes.launcher().canUseSpare(any), "this host cannot have spare sandboxes");
     }
 
     /** Waits until the log of the function has this text. */

@@ -7,6 +7,18 @@ const { compileFunction } = require("node:vm");
 
 /** @type {Map<string, {exports: unknown}>} */
 const loaded = new Map();
+/** @type {Map<string, Function>} */
+const compiled = new Map();
+
+/** The files that every start loads. */
+const USUAL = "call connection context errors handlers logging loops main settings".split(" ");
+
+/** @param {string} name */
+function compile(name) {
+  const filename = __dirname + name.slice(1);
+  const scope = ["require", "module", "__dirname", "__filename"];
+  return compileFunction(readFileSync(filename, "utf8"), scope, { filename });
+}
 
 /**
  * Serves as `require` in the other files.
@@ -18,14 +30,21 @@ function load(name) {
   let part = loaded.get(name);
   if (!part) {
     loaded.set(name, (part = { exports: {} }));
-    const filename = __dirname + name.slice(1);
-    const scope = { require: load, module: part, __dirname, __filename: filename };
-    const run = compileFunction(readFileSync(filename, "utf8"), Object.keys(scope), { filename });
-    run(...Object.values(scope));
+    const run = compiled.get(name) ?? compile(name);
+    run(load, part, __dirname, __dirname + name.slice(1));
   }
   return part.exports;
 }
 load.resolve = require.resolve;
 
 // Only a file that Node has loaded can import.
-load("./main.cjs").start((/** @type {string} */ url) => import(url));
+const importUrl = (/** @type {string} */ url) => import(url);
+const start = () => load("./main.cjs").start(importUrl);
+
+if (process.env._BERTH_SPARE) {
+  // They read the function's environment when they run, so a spare only compiles them.
+  for (const name of USUAL) compiled.set(`./${name}.cjs`, compile(`./${name}.cjs`));
+  load("./spare.cjs").awaitFunction(importUrl, start);
+} else {
+  start();
+}

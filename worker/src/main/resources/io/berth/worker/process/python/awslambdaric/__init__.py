@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 # The version of AWS's client whose behaviour this package follows.
 __version__ = "4.0.1"
 
+# A variable that any module reads when it is imported must be listed in spare.settings.
 CALLS_AT_ONCE = int(os.environ.get("AWS_LAMBDA_MAX_CONCURRENCY", "1"))
 LOGS_JSON = os.environ.get("AWS_LAMBDA_LOG_FORMAT", "").upper() == "JSON"
 LOG_LEVEL = os.environ.get("AWS_LAMBDA_LOG_LEVEL", "").upper().replace("TRACE", "DEBUG")

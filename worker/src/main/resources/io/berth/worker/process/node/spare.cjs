@@ -1,0 +1,68 @@
+// Waits for a function in a spare sandbox. The worker's class Handover describes the exchange.
+"use strict";
+
+const { existsSync, writeSync } = require("node:fs");
+const Module = require("node:module");
+const net = require("node:net");
+const { pathToFileURL } = require("node:url");
+const { format } = require("node:util");
+
+/**
+ * Leaves the process as if it had just started with this environment.
+ * @param {string[]} entries
+ */
+function become(entries) {
+  const { env, uptime } = process;
+  const surplus = new Set(Object.keys(env));
+  for (const entry of entries) {
+    const at = entry.indexOf("=");
+    const name = entry.slice(0, at);
+    const value = entry.slice(at + 1);
+    // Node looks up the time zone again whenever TZ is assigned.
+    if (!surplus.delete(name) || env[name] !== value) env[name] = value;
+  }
+  for (const name of surplus) delete env[name];
+  process.chdir(String(env.LAMBDA_TASK_ROOT));
+  Object(Module)._initPaths(); // reads NODE_PATH and HOME
+  // Monitoring agents report the uptime as the duration of the initialisation.
+  const waited = uptime();
+  process.uptime = () => uptime() - waited;
+}
+
+/**
+ * Uses the parts of Node that most starts need, because it loads and compiles them at first use.
+ * @param {import("./handlers.cjs").Import} importUrl
+ */
+async function warmUp(importUrl) {
+  const file = `${__dirname}/warm.mjs`;
+  existsSync(require.resolve(file));
+  format(new Date().toISOString(), { file });
+  await importUrl(pathToFileURL(file).href);
+}
+
+/**
+ * @param {import("./handlers.cjs").Import} importUrl
+ * @param {() => void} start runs the function.
+ */
+async function awaitFunction(importUrl, start) {
+  await warmUp(importUrl);
+  const [host, port] = String(process.env.AWS_LAMBDA_RUNTIME_API).split(":");
+  const buffer = Buffer.allocUnsafeSlow(65_536);
+  let received = Buffer.alloc(0);
+  /** @param {number} length */
+  const callback = (length) => {
+    received = Buffer.concat([received, buffer.subarray(0, length)]);
+    const text = received.toString();
+    if (text.endsWith("\0\0")) {
+      become(text.slice(0, -2).split("\0"));
+      writeSync(Object(worker)._handle.fd, "\0");
+      worker.destroy().on("close", start);
+    }
+    return true;
+  };
+  const onread = { buffer, callback };
+  const worker = net.connect({ host, port: Number(port), noDelay: true, onread });
+  worker.write("\0");
+}
+
+module.exports = { awaitFunction };
