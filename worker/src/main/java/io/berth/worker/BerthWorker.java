@@ -2,6 +2,7 @@ package io.berth.worker;
 
 import io.berth.code.CodeClient;
 import io.berth.config.ProcessLog;
+import io.berth.control.CodeHint;
 import io.berth.logs.LogNote;
 import io.berth.logs.LogQuery;
 import io.berth.metrics.MetricsServer;
@@ -23,6 +24,7 @@ import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.logs.LogsRoute;
 import io.berth.worker.logs.NotesRoute;
+import io.berth.worker.process.Prefetcher;
 import io.berth.worker.process.ProcessSandboxes;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.repeat.AttemptLedger;
@@ -120,7 +122,7 @@ public final class BerthWorker {
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
-            try (WorkerControl control = control(context, agent, logs, log)) {
+            try (WorkerControl control = control(context, agent, logs, processes, log)) {
                 exitCode =
                         work(
                                 driver.cycle(),
@@ -159,10 +161,12 @@ public final class BerthWorker {
             final WorkerContext context,
             final WorkerAgent agent,
             final FunctionLogs logs,
+            final ProcessSandboxes processes,
             final ProcessLog log) {
         final Map<String, WorkerRoute> routes = new HashMap<>();
         routes.put(LogQuery.PATH, new LogsRoute(logs, context.settings().name()));
         routes.put(LogNote.PATH, new NotesRoute(logs));
+        routes.put(CodeHint.PATH, new Prefetcher(processes, context.processes()));
         final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
         agent.protocol().admitBy(attempts);
         routes.put(AttemptQuery.PATH, attempts::answer);
