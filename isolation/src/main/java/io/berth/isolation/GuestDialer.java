@@ -17,7 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Opens connections from the {@link Router} to its guests. The {@link Firewall} keeps them from
- * leaving the router. The thread and the helper JVM start with the first connection. Thread safe.
+ * leaving the router. The thread and the helper start with the first connection. Thread safe.
  */
 final class GuestDialer implements AutoCloseable {
     private final ExecutorService thread =

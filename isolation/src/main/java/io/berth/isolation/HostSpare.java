@@ -71,7 +71,7 @@ final class HostSpare implements Spare {
 
     /** The numbers of the system calls mount, statfs, setns and pivot_root. */
     private static final List<String> CALLS =
-            System.getProperty("os.arch").equals("aarch64")
+            SystemCalls.IS_ARM
                     ? List.of("40", "43", "268", "41")
                     : List.of("165", "137", "308", "155");
 

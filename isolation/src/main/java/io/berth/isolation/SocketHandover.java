@@ -11,17 +11,50 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Gives the worker sockets in the router's namespace, so that it needs no proxy to talk to guests.
- * A multithreaded process cannot enter a user namespace, so a helper JVM starts there, creates the
+ * A multithreaded process cannot enter a user namespace, so a helper starts there, creates the
  * sockets and sends the worker their descriptors. The helper exits with the worker. One thread.
+ *
+ * <p>The helper is a Perl script. On a host without Perl it is a JVM, which takes a hundred times
+ * as long to start.
  */
 final class SocketHandover implements AutoCloseable {
+    /** The system property that selects the JVM, so that tests can cover both on one host. */
+    static final String WITHOUT_PERL = "io.berth.isolation.without.perl";
+
     private static final int BACKLOG = 4_096;
     private static final String NATIVE_DIRECTORY = "io.netty.native.workdir";
     private static final int LISTENER = 'L';
     private static final int CLIENT = 'C';
+
+    /** Does what {@link #main} does, with the constants and structures of 64-bit Linux. */
+    private static final String SCRIPT =
+            """
+            my ($sendmsg, $mailbox, $host, $port, $backlog) = @ARGV;
+            my ($unix, $inet, $stream, $datagram, $nonblocking) = (1, 2, 1, 2, 2048);
+            my ($sol_socket, $so_linger, $scm_rights) = (1, 13, 1);
+            sub address { pack("S n C4 x8", $inet, $_[0], split(/[.]/, $host)) }
+            socket(my $worker, $unix, $datagram, 0) or die "$!\\n";
+            connect($worker, pack("S Z108", $unix, $mailbox)) or die "$!\\n";
+            while (sysread(STDIN, my $kind, 1)) {
+              socket(my $socket, $inet, $stream | $nonblocking, 0) or die "$!\\n";
+              if ($kind eq "L") {
+                bind($socket, address($port)) && listen($socket, $backlog) or die "$!\\n";
+              } else {
+                setsockopt($socket, $sol_socket, $so_linger, pack("i i", 1, 0)) or die "$!\\n";
+                bind($socket, address(0)) or die "$!\\n";
+              }
+              my $vector = pack("P Q", $kind, 1);
+              my $control = pack("Q i i i x4", 20, $sol_socket, $scm_rights, fileno($socket));
+              my $message = pack("x16 P Q P Q x8", $vector, 1, $control, length($control));
+              syscall($sendmsg, fileno($worker), $message, 0) == 1 or die "$!\\n";
+              close($socket);
+              syswrite(STDOUT, "\\0");
+            }
+            """;
 
     private final Socket mailbox = Socket.newSocketDomainDgram();
     private final Process sender;
@@ -33,31 +66,53 @@ final class SocketHandover implements AutoCloseable {
         try {
             Files.deleteIfExists(address);
             mailbox.bind(new DomainSocketAddress(address.toString()));
-            final ProcessBuilder builder =
-                    Programs.builder(
-                            Programs.with(
-                                    enter,
-                                    Path.of(System.getProperty("java.home"), "bin", "java")
-                                            .toString(),
-                                    "-Xmx32m",
-                                    "-XX:+UseSerialGC",
-                                    "-XX:TieredStopAtLevel=1",
-                                    "-XX:-UsePerfData",
-                                    "-D"
-                                            + NATIVE_DIRECTORY
-                                            + "="
-                                            + System.getProperty(
-                                                    NATIVE_DIRECTORY,
-                                                    System.getProperty("java.io.tmpdir")),
-                                    SocketHandover.class.getName(),
-                                    address.toString()));
-            builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-            builder.environment().put("LC_ALL", "C.UTF-8");
-            sender = builder.start();
+            final Optional<String> perl =
+                    Programs.find("perl").filter(found -> !Boolean.getBoolean(WITHOUT_PERL));
+            sender =
+                    (perl.isPresent() ? inPerl(enter, perl.get(), address) : inJava(enter, address))
+                            .start();
         } catch (final IOException failed) {
             mailbox.close();
             throw failed;
         }
+    }
+
+    private static ProcessBuilder inPerl(
+            final List<String> enter, final String perl, final Path address) {
+        return Programs.builder(
+                Programs.with(
+                        enter,
+                        perl,
+                        "-e",
+                        SCRIPT,
+                        SystemCalls.IS_ARM ? "211" : "46",
+                        address.toString(),
+                        Family.IPV4.router,
+                        Integer.toString(Router.RUNTIME_API_PORT),
+                        Integer.toString(BACKLOG)));
+    }
+
+    private static ProcessBuilder inJava(final List<String> enter, final Path address) {
+        final ProcessBuilder builder =
+                Programs.builder(
+                        Programs.with(
+                                enter,
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Xmx32m",
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:-UsePerfData",
+                                "-D"
+                                        + NATIVE_DIRECTORY
+                                        + "="
+                                        + System.getProperty(
+                                                NATIVE_DIRECTORY,
+                                                System.getProperty("java.io.tmpdir")),
+                                SocketHandover.class.getName(),
+                                address.toString()));
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().put("LC_ALL", "C.UTF-8");
+        return builder;
     }
 
     /**

@@ -13,6 +13,9 @@ import java.util.List;
 final class SystemCalls {
     private static final int EPERM = 1;
 
+    /** Whether the host uses the system call numbers of arm64 instead of those of x86-64. */
+    static final boolean IS_ARM = System.getProperty("os.arch").equals("aarch64");
+
     /** The error that makes libraries fall back to an older system call. */
     private static final int ENOSYS = 38;
 
