@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ class CgroupsTest {
     }
 
     @Test
-    void shouldMoveASpareGuestToTheGroupThatItsFunctionHasAlready() throws IOException {
+    void shouldMoveAPreparedGuestToTheGroupThatItsFunctionHasAlready() throws IOException {
         final Limits.Factory guests = host.find().createForGuests("all", 10);
         guests.create("1").assign(FairGroupsTest.spec("a", "f", 256), 77);
         final Limits second = guests.create("2");
@@ -101,6 +102,41 @@ class CgroupsTest {
                 get(
                         UNIT + "all/tenant-1/function-2/",
                         "1/cgroup.procs 2/cgroup.procs 2/pids.max 2/memory.max"));
+    }
+
+    @Test
+    void shouldLowerTheLimitOfAMovedSpareByTheMemoryThatStaysBehind() throws Exception {
+        final GuestSpec spec = FairGroupsTest.spec("a", "f", 256);
+        final Limits.Factory guests = host.find().createForGuests("all", 10);
+        guests.create("1").assign(spec, 77);
+        final Limits spare = guests.create("2");
+        spare.reserve(spec);
+        final String left = UNIT + "all/tenant-1/function-3/2/";
+        final String joined = UNIT + "all/tenant-1/function-2/2/";
+        put(left + "cgroup.procs", "78");
+        put(left + "cpu.stat", "usage_usec 5");
+        put(left + "memory.current", "" + (30 << 20));
+        put(left + "memory.stat", "inactive_file " + (20 << 20) + "\nactive_file " + (4 << 20));
+
+        final FutureTask<Void> move =
+                new FutureTask<>(
+                        () -> {
+                            spare.adopt(spec);
+                            return null;
+                        });
+        new Thread(move).start();
+        // As the kernel does, take the process off the old list once it is on the new one.
+        Programs.await("the move", () -> get(joined, "cgroup.procs").contains("78"));
+        put(left + "cgroup.procs", "");
+        move.get();
+
+        assertEquals(
+                List.of("" + (250 << 20), "64", "1024"),
+                get(joined, "memory.max cpu.weight pids.max"));
+        put(joined + "memory.peak", "" + (1 << 20));
+        assertEquals(7 << 20, spare.peakMemoryBytes());
+        put(joined + "cpu.stat", "usage_usec 3");
+        assertCounts(spare, joined + "cgroup.threads");
     }
 
     @ParameterizedTest

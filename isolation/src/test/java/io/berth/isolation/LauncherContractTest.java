@@ -360,6 +360,46 @@ class LauncherContractTest {
     }
 
     @Test
+    void shouldPutASpareIntoTheCpuGroupOfItsFunction() throws IOException {
+        assumeTrue(Scripts.assumeCgroups().sharesProcessor(), "there is no cpu controller");
+        final Scripts scripts = scripts(LauncherKind.BUBBLEWRAP);
+        final GuestSpec spec = scripts.spec("echo up; sleep 103; :", Map.of());
+        final List<Guest> guests =
+                List.of(
+                        scripts.spareFor(spec).run(spec),
+                        scripts.start(spec),
+                        scripts.spareFor(spec).run(spec));
+        try {
+            for (final Guest guest : guests) {
+                assertEquals("up", Scripts.nextLine(guest.output()));
+            }
+            Programs.await(
+                    "three cgroups in that of one function",
+                    () -> {
+                        final List<Path> groups =
+                                Scripts.processesWith("sleep 103").stream()
+                                        .map(LauncherContractTest::cpuGroupOf)
+                                        .distinct()
+                                        .toList();
+                        return groups.size() == 3
+                                && groups.stream().map(Path::getParent).distinct().count() == 1;
+                    });
+        } finally {
+            guests.forEach(Guest::kill);
+            guests.forEach(Scripts::endOf);
+        }
+    }
+
+    private static Path cpuGroupOf(final ProcessHandle process) {
+        return KernelFiles.read(Path.of("/proc/" + process.pid(), "cgroup"))
+                .lines()
+                .filter(line -> line.contains("/function-"))
+                .map(line -> Path.of(line.substring(line.indexOf('/'))))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
     void shouldCountWhatASpareHasAllocatedAgainstItsFunction() throws IOException {
         Scripts.assumeCgroups();
         final Scripts scripts = scripts(LauncherKind.BUBBLEWRAP);

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,14 +37,44 @@ class NothingLeftTest {
         final Path workspace;
         try (Scripts scripts = Scripts.of(kind, directory)) {
             workspace = scripts.workspace();
-            awaitOnlyTheSpare(workspace);
+            awaitOnlyTheNextGuest(workspace);
             final int descriptors = descriptors();
             for (int start = 0; start < STARTS / fewer; start++) {
                 startAndEnd(scripts, start);
             }
-            awaitOnlyTheSpare(workspace);
+            awaitOnlyTheNextGuest(workspace);
             // Jars that were opened since.
             assertEquals(descriptors, descriptors(), 10);
+            processes = ProcessHandle.current().descendants().toList();
+        }
+        awaitNothing(workspace, processes);
+    }
+
+    @Test
+    void shouldLeaveNothingOfSpares() throws IOException {
+        Scripts.assumeCgroups();
+        final List<ProcessHandle> processes;
+        final Path workspace;
+        try (Scripts scripts = Scripts.of(LauncherKind.BUBBLEWRAP, directory)) {
+            workspace = scripts.workspace();
+            final GuestSpec spec = scripts.spec(STUBBORN, Map.of());
+            final List<Scripts.Waiting> spares = new ArrayList<>();
+            for (int count = 0; count < 4; count++) {
+                spares.add(scripts.spareFor(spec));
+            }
+            final List<ProcessHandle> helpers = Scripts.processesWith("$pivot_root");
+            assertEquals(4, helpers.size());
+            spares.get(0).spare().guest().freeze();
+            assertEquals("worker", Scripts.nextLine(spares.get(1).run(spec).output()));
+            // This one is killed while it moves to the cgroup of the previous one's function.
+            spares.get(2).run(spec);
+            spares.forEach(waiting -> waiting.spare().guest().kill());
+
+            spares.forEach(waiting -> Scripts.endOf(waiting.spare().guest()));
+            Scripts.awaitGone(helpers);
+            awaitOnlyTheNextGuest(workspace);
+            assertEquals(List.of(), scripts.warnings);
+            scripts.spareFor(spec);
             processes = ProcessHandle.current().descendants().toList();
         }
         awaitNothing(workspace, processes);
@@ -125,7 +157,7 @@ class NothingLeftTest {
         assertEquals(0, other.onExit().join().exitValue());
     }
 
-    /** A worker with a running and a frozen guest. */
+    /** A worker with a running and a frozen guest, and a spare if it can have one. */
     public static void main(final String[] arguments) throws IOException {
         final Scripts scripts =
                 new Scripts(
@@ -136,17 +168,21 @@ class NothingLeftTest {
         final Guest idle = scripts.start(STUBBORN);
         Scripts.nextLine(idle.output());
         idle.freeze();
+        final GuestSpec spec = scripts.spec("", Map.of());
+        if (scripts.launcher.canUseSpare(spec)) {
+            scripts.spareFor(spec);
+        }
         System.out.println(scripts.workspace());
         System.in.read();
     }
 
     /** A cgroup can't go while it has a process, and a mount namespace goes with its last one. */
-    private static void awaitOnlyTheSpare(final Path workspace) throws IOException {
+    private static void awaitOnlyTheNextGuest(final Path workspace) throws IOException {
         for (final Path parent : madeFor(workspace)) {
-            // On v1 the spare has no group in the hierarchy of cpu yet.
-            final int spares = Files.exists(parent.resolve("cpu.shares")) ? 0 : 1;
+            // On v1 the next guest has no group in the hierarchy of cpu yet.
+            final int expected = Files.exists(parent.resolve("cpu.shares")) ? 0 : 1;
             Programs.await(
-                    "only the spare guest in " + parent,
+                    "only the next guest in " + parent,
                     () ->
                             KernelFiles.list(parent).stream()
                                             .filter(
@@ -155,7 +191,7 @@ class NothingLeftTest {
                                                                     .toString()
                                                                     .matches("(tenant-)?\\d+"))
                                             .count()
-                                    == spares);
+                                    == expected);
         }
         for (final ProcessHandle router : Scripts.processesWith("rp_filter")) {
             Programs.await(
