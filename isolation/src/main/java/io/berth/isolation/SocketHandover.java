@@ -22,9 +22,6 @@ import java.util.Optional;
  * as long to start.
  */
 final class SocketHandover implements AutoCloseable {
-    /** The system property that selects the JVM, so that tests can cover both on one host. */
-    static final String WITHOUT_PERL = "io.berth.isolation.without.perl";
-
     private static final int BACKLOG = 4_096;
     private static final String NATIVE_DIRECTORY = "io.netty.native.workdir";
     private static final int LISTENER = 'L';
@@ -66,8 +63,7 @@ final class SocketHandover implements AutoCloseable {
         try {
             Files.deleteIfExists(address);
             mailbox.bind(new DomainSocketAddress(address.toString()));
-            final Optional<String> perl =
-                    Programs.find("perl").filter(found -> !Boolean.getBoolean(WITHOUT_PERL));
+            final Optional<String> perl = Programs.find("perl");
             sender =
                     (perl.isPresent() ? inPerl(enter, perl.get(), address) : inJava(enter, address))
                             .start();

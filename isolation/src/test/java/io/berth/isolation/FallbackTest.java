@@ -1,11 +1,18 @@
 package io.berth.isolation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,8 +34,41 @@ class FallbackTest {
     void shouldNameWhatIsMissing(
             final LauncherKind kind, final String missing, final String expected)
             throws IOException {
-        assumeTrue(GuestUser.WORKER_IS_ROOT, "only root can make up a host");
         Scripts.assumeHostCan(LauncherKind.RUNC);
+
+        final String said = runWithout(missing, FallbackTest.class, kind.name());
+
+        assertTrue(said.contains(expected), said);
+    }
+
+    @Test
+    void shouldStartGuestsButNoSparesWithoutPerl(@TempDir final Path directory) throws IOException {
+        Scripts.assumeHostCan(LauncherKind.BUBBLEWRAP);
+
+        runWithout("perl", WithoutPerl.class, directory.toString());
+    }
+
+    /** The worker of that test. */
+    static final class WithoutPerl {
+        private WithoutPerl() {}
+
+        public static void main(final String[] arguments) throws IOException {
+            try (Scripts scripts = Scripts.of(LauncherKind.BUBBLEWRAP, Path.of(arguments[0]))) {
+                final GuestSpec spec = scripts.spec("", Map.of());
+                assertThrows(IOException.class, () -> scripts.spareFor(spec));
+                assertFalse(scripts.launcher.canUseSpare(spec));
+                assertEquals(
+                        List.of(
+                                "cold starts are slower, since spare sandboxes do not work here: perl is not installed (package perl-base)"),
+                        scripts.warnings);
+                assertEquals("worker", scripts.run(Scripts.ASK_WORKER));
+            }
+        }
+    }
+
+    private static String runWithout(
+            final String missing, final Class<?> main, final String argument) throws IOException {
+        assumeTrue(GuestUser.WORKER_IS_ROOT, "only root can make up a host");
         Scripts.assumePrograms(missing.split(" "));
         final String script =
                 "for file in $(type -ap "
@@ -36,13 +76,8 @@ class FallbackTest {
                         + "); do mount -n --bind /dev/null $file; done; exec "
                         + Programs.line(
                                 Scripts.java(
-                                        System.getProperty("java.class.path"),
-                                        FallbackTest.class,
-                                        kind.name()));
-
-        final String said = Programs.run(List.of("unshare", "--mount", "bash", "-ec", script), "");
-
-        assertTrue(said.contains(expected), said);
+                                        System.getProperty("java.class.path"), main, argument));
+        return Programs.run(List.of("unshare", "--mount", "bash", "-ec", script), "");
     }
 
     public static void main(final String[] arguments) {

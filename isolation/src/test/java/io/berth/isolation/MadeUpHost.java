@@ -66,8 +66,6 @@ final class MadeUpHost {
 
     public static void main(final String[] arguments) throws Exception {
         System.setProperty(Uplink.PROPERTY, arguments[1]);
-        // The second choice of uplink is tested together with the second choice of helper.
-        System.setProperty(SocketHandover.WITHOUT_PERL, "" + arguments[1].equals("pasta"));
         for (final String server :
                 Stream.of(OPEN, CLOSED, List.of("udp/127.0.0.53/53"))
                         .flatMap(List::stream)
