@@ -8,7 +8,10 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /** Writes the files that Berth runs inside a sandbox, into one directory per interpreter. */
 final class Bootstraps {
@@ -73,12 +76,28 @@ final class Bootstraps {
     }
 
     static void copyClasses(final Path directory, final Class<?>... types) throws IOException {
-        for (final Class<?> type : types) {
-            for (final Class<?> member : type.getNestMembers()) {
-                final String file = member.getName().replace('.', '/') + ".class";
-                copy("/" + file, directory.resolve(file));
+        for (final String file : classFiles(types)) {
+            copy("/" + file, directory.resolve(file));
+        }
+    }
+
+    /** Writes the classes, with those nested in them, into a new jar. */
+    static void packClasses(final Path jar, final Class<?>... types) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            for (final String file : classFiles(types)) {
+                zip.putNextEntry(new ZipEntry(file));
+                try (InputStream content = open("/" + file)) {
+                    content.transferTo(zip);
+                }
             }
         }
+    }
+
+    private static List<String> classFiles(final Class<?>... types) {
+        return Stream.of(types)
+                .flatMap(type -> Stream.of(type.getNestMembers()))
+                .map(member -> member.getName().replace('.', '/') + ".class")
+                .toList();
     }
 
     static void copy(final String resource, final Path file) throws IOException {

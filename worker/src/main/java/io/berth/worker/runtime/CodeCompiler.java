@@ -48,6 +48,10 @@ public final class CodeCompiler {
                                     launch,
                                     () -> PythonSources.compile(sources, sink, launch, launcher)));
         }
+        if (code.manifest().runtime() == FunctionRuntime.JAVA
+                && JavaArchives.claimClients(launch)) {
+            queue.execute(() -> attempt(launch, () -> JavaArchives.makeClients(launch, launcher)));
+        }
         for (final Map.Entry<String, DerivedFile> file : launch.missing().entrySet()) {
             final CodeCache.Content content =
                     CompilerOutput.of(launcher, maker(file.getValue(), launch));

@@ -30,4 +30,11 @@ final class HandlerRuntime extends JavaRuntime {
                         Integer.toString(site.spec.functionVersion())));
         return command;
     }
+
+    /** A handler's code is on the class path, which a running JVM cannot change. */
+    @Override
+    public SpareCommand spare(
+            final Site site, final Interpreter interpreter, final List<String> command) {
+        return null;
+    }
 }

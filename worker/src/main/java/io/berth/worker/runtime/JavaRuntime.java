@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.berth.code.FunctionRuntime;
 import io.berth.code.RuntimeChoice;
+import io.berth.worker.jvm.ArchiveMain;
+import io.berth.worker.jvm.CLibrary;
+import io.berth.worker.jvm.SpareMain;
+import io.berth.worker.jvm.WarmUp;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -12,13 +16,18 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Java, with Lambda's runtime client. */
 class JavaRuntime implements ManagedRuntime {
     private static final String LIBRARY = "libaws-lambda-jni.so";
 
     /** The first version that can load Berth's own classes. */
-    private static final int OWN_RELEASE = 17;
+    static final int OWN_RELEASE = 17;
+
+    /** What the JVM or its launcher reads before the main class runs. */
+    private static final Pattern AT_START = Pattern.compile("_?JAVA_.*|JDK_.*|TZ|TMPDIR");
 
     /** One class from each jar of AWS's runtime client, used to locate the jars. */
     private static final List<String> CLIENT =
@@ -131,6 +140,16 @@ class JavaRuntime implements ManagedRuntime {
             }
         }
         Bootstraps.copyClasses(directory, WrappedMain.class);
+        if (release(interpreter) >= OWN_RELEASE) {
+            // Classes can be archived only if the class path has no directory.
+            Bootstraps.packClasses(
+                    directory.resolve("berth-start.jar"),
+                    ArchiveMain.class,
+                    CLibrary.class,
+                    SpareMain.class,
+                    WarmUp.class);
+        }
+        JavaArchives.prepare(interpreter, directory);
     }
 
     @Override
@@ -143,27 +162,65 @@ class JavaRuntime implements ManagedRuntime {
             throw new NoEntryPoint(
                     "the code has no class " + className + " in its root, *.jar or lib/*.jar");
         }
-        final int version = Integer.parseInt("0" + interpreter.version());
+        final boolean needsClassPath = needsClassPath(site);
         final List<String> command = jvm(site, interpreter);
-        if (version > 8) {
-            command.add("--add-opens=java.base/java.util=ALL-UNNAMED");
+        if (!isWrapped) {
+            command.addAll(JavaArchives.options(site, interpreter, !needsClassPath));
         }
-        if (version >= OWN_RELEASE) {
-            command.add("--enable-native-access=ALL-UNNAMED");
-        }
-        command.add(
-                "-Dcom.amazonaws.services.lambda.runtime.api.client.runtimeapi.NativeClient.JNI="
-                        + site.runtimeRoot
-                        + "/"
-                        + LIBRARY);
+        command.addAll(clientOptions(interpreter, site.runtimeRoot));
         final String classPath =
-                site.runtimeRoot + "/*" + (needsClassPath(site) ? ":*:" + libraries(site) : "");
+                site.runtimeRoot + "/*" + (needsClassPath ? ":*:" + libraries(site) : "");
         command.add("-cp");
         command.addAll(
-                isWrapped && version >= OWN_RELEASE
+                isWrapped && release(interpreter) >= OWN_RELEASE
                         ? List.of(site.runtimeRoot + ":" + classPath, WrappedMain.class.getName())
                         : List.of(classPath, WrappedMain.CLIENT, site.manifest.handler()));
         return command;
+    }
+
+    /**
+     * A running JVM cannot change its class path or its archive, and before Java 22 it cannot set
+     * the environment that its child processes and native libraries see.
+     */
+    @Override
+    public SpareCommand spare(
+            final Site site, final Interpreter interpreter, final List<String> command) {
+        if (release(interpreter) < CLibrary.RELEASE
+                || !command.contains(site.runtimeRoot + "/*")
+                || JavaArchives.usesOwn(site, command)) {
+            return null;
+        }
+        final List<String> spare =
+                new ArrayList<>(command.subList(0, command.indexOf(WrappedMain.CLIENT)));
+        spare.add(SpareMain.class.getName());
+        return new SpareCommand(spare, Map.of());
+    }
+
+    @Override
+    public boolean readsAtStart(final String variable) {
+        return AT_START.matcher(variable).matches();
+    }
+
+    /** Returns the JVM's feature release, such as 17, or 0 if it is unknown. */
+    static int release(final Interpreter interpreter) {
+        return Integer.parseInt("0" + interpreter.version());
+    }
+
+    /** Returns the options that Lambda's client needs. */
+    static List<String> clientOptions(final Interpreter interpreter, final String runtimeRoot) {
+        final List<String> options = new ArrayList<>();
+        if (release(interpreter) > 8) {
+            options.add("--add-opens=java.base/java.util=ALL-UNNAMED");
+        }
+        if (release(interpreter) >= OWN_RELEASE) {
+            options.add("--enable-native-access=ALL-UNNAMED");
+        }
+        options.add(
+                "-Dcom.amazonaws.services.lambda.runtime.api.client.runtimeapi.NativeClient.JNI="
+                        + runtimeRoot
+                        + "/"
+                        + LIBRARY);
+        return options;
     }
 
     /**

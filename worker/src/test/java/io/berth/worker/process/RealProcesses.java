@@ -228,7 +228,7 @@ abstract class RealProcesses implements CodeSource {
         }
     }
 
-    private String store(final byte[] content) throws IOException {
+    String store(final byte[] content) throws IOException {
         return Files.write(directory.resolve(Sha256.of(content)), content).getFileName().toString();
     }
 
