@@ -83,6 +83,7 @@ public final class InvokeClient implements AutoCloseable {
                                     .ingressEndpoints(ctx.ingressEndpoints())
                                     .egressAddress(ctx.egressAddress())
                                     .credentialsSupplier(ctx.credentialsSupplier())
+                                    .pausesNs(ctx.pausesNs())
                                     .errorHandler(ctx.errorHandler()),
                             new LinkHandler());
             connections = connections(StreamPair.SMALL);
@@ -386,7 +387,9 @@ public final class InvokeClient implements AutoCloseable {
     /** Adds up to a quarter of jitter to the limit, so that clients do not reconnect together. */
     private long silenceLimitNs() {
         final long limitNs = ctx.silenceLimitNs();
-        return limitNs + Long.remainderUnsigned(ctx.entropy().getAsLong(), limitNs / 4 + 1);
+        return ctx.pausesNs()
+                + limitNs
+                + Long.remainderUnsigned(ctx.entropy().getAsLong(), limitNs / 4 + 1);
     }
 
     private void heard() {

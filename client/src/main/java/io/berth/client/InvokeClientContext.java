@@ -39,6 +39,7 @@ public final class InvokeClientContext implements Cloneable {
     private int maxWorkerConnections = 64;
     private long workerIdleCloseNs = TimeUnit.MINUTES.toNanos(5);
     private long silenceLimitNs = TimeUnit.SECONDS.toNanos(5);
+    private long pausesNs;
 
     /** Validates the settings and fills in defaults. Throws IllegalArgumentException if invalid. */
     public InvokeClientContext conclude() {
@@ -250,5 +251,19 @@ public final class InvokeClientContext implements Cloneable {
 
     public long silenceLimitNs() {
         return silenceLimitNs;
+    }
+
+    /**
+     * For benchmarks: sets how long this process and the nodes may be paused together. By default,
+     * a client that runs its own driver seeks a new session after a pause of 2 s, because a leader
+     * that kept running has dropped its stream by then.
+     */
+    public InvokeClientContext pausesNs(final long pauseNs) {
+        this.pausesNs = pauseNs;
+        return this;
+    }
+
+    public long pausesNs() {
+        return pausesNs;
     }
 }

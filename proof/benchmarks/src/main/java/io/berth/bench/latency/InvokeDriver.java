@@ -49,6 +49,7 @@ public final class InvokeDriver implements OperationDriver {
                         new InvokeClientContext()
                                 .ingressEndpoints(ingress)
                                 .runsDriver(true)
+                                .pausesNs(LoaderAeron.PAUSE_NS)
                                 .workerIdleCloseNs(LoaderAeron.PAUSE_NS)
                                 .bookings(isBooked)
                                 .settings(
