@@ -26,6 +26,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
@@ -67,6 +68,7 @@ public final class WorkerAgent implements Agent {
     private final KeyIntroduction introduction;
     private final PayloadServer payloads;
     private final WorkerCounters counters;
+    private final Predicate<StartProblem> teller = this::tell;
 
     private LoadMeter meter;
     private SandboxListener sandboxListener;
@@ -179,7 +181,7 @@ public final class WorkerAgent implements Agent {
             meter.poll(nowNs, protocol.load());
         }
         work += sandboxes.poll(nowNs, sandboxListener);
-        sandboxes.startProblems(this::tell);
+        sandboxes.startProblems(teller);
         if (drainRequested) {
             protocol.drain(nowNs);
         }

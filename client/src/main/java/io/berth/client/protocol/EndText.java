@@ -16,6 +16,9 @@ public final class EndText {
             final EndReason reason,
             final String function,
             final Rejection rejection) {
+        if (end == ClientEnd.RAN && reason == EndReason.NONE) {
+            return "RAN(NONE)"; // the usual outcome allocates nothing
+        }
         final StringBuilder line = new StringBuilder();
         line.append(end).append('(').append(reason).append(')');
         if (reason == EndReason.NOT_ALLOWED) {

@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +20,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class JvmThreads implements CpuCounter {
     private final ThreadGroup group;
     private final Collection<Path> directories = new ConcurrentLinkedQueue<>();
-    private Map<Long, Long> nsByThread = Map.of();
+    private long startedThreads = -1;
+    private long[] ids = {};
+
+    /** The CPU time of each thread in {@link #ids} at its last reading. */
+    private long[] readNs = {};
 
     public JvmThreads(final ThreadGroup group) {
         this.group = group;
@@ -42,18 +47,37 @@ public final class JvmThreads implements CpuCounter {
         if (!jvm.isThreadCpuTimeSupported()) {
             return 0;
         }
-        final Thread[] threads = new Thread[2 * group.activeCount() + 1];
-        final int count = group.enumerate(threads);
-        final Map<Long, Long> before = nsByThread;
-        nsByThread = new HashMap<>();
+        findNewThreads(jvm.getTotalStartedThreadCount());
         long grownNs = 0;
-        for (int i = 0; i < count; i++) {
-            final long id = threads[i].getId();
-            final long ns = jvm.getThreadCpuTime(id);
-            nsByThread.put(id, Math.max(0, ns));
-            grownNs += Math.max(0, ns - before.getOrDefault(id, 0L));
+        for (int i = 0; i < ids.length; i++) {
+            final long ns = jvm.getThreadCpuTime(ids[i]); // -1 after the thread's exit
+            if (ns > readNs[i]) {
+                grownNs += ns - readNs[i];
+                readNs[i] = ns;
+            }
         }
         return grownNs;
+    }
+
+    /**
+     * Lists the group's threads if any thread has started since the last time. Newer JDKs copy all
+     * threads of the JVM for that, which takes milliseconds for a round of a hundred sandboxes.
+     */
+    private void findNewThreads(final long started) {
+        if (started == startedThreads) {
+            return;
+        }
+        startedThreads = started;
+        final Map<Long, Long> known = new HashMap<>();
+        for (int i = 0; i < ids.length; i++) {
+            known.put(ids[i], readNs[i]);
+        }
+        final Thread[] threads = new Thread[2 * group.activeCount() + 1];
+        ids =
+                Arrays.stream(threads, 0, group.enumerate(threads))
+                        .mapToLong(Thread::getId)
+                        .toArray();
+        readNs = Arrays.stream(ids).map(id -> known.getOrDefault(id, 0L)).toArray();
     }
 
     @Override

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import com.sun.management.ThreadMXBean;
+import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import io.berth.worker.protocol.Peers;
+import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +102,9 @@ class HandlerSandboxTest implements SandboxListener {
     private final List<String> heard = new ArrayList<>();
     private final List<String> log = new CopyOnWriteArrayList<>();
     private SandboxHost host;
+    private boolean isOnlyCounting;
+    private int begun;
+    private int ended;
 
     @Test
     void shouldRunAFunctionFromItsJar() {
@@ -108,6 +115,29 @@ class HandlerSandboxTest implements SandboxListener {
         run(11, "nothing");
         await(() -> heard.size() == 3);
         assertEquals("ended 1 11 true ", heard.get(2));
+    }
+
+    /** The worker's thread allocates only the payload's copy and the object that carries it. */
+    @Test
+    void shouldAllocateLittleMoreThanThePayloadForARun() {
+        start(SOURCE);
+        final byte[] payload = "nothing".getBytes(StandardCharsets.UTF_8);
+        final RunDecoder run =
+                Peers.run(1, 0, 10, 110, WAIT_NS, new UnsafeBuffer(payload), 0, payload.length);
+        final RunInput input = new RunInput().wrap(run);
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final BooleanSupplier hasEnded = () -> ended == begun;
+        isOnlyCounting = true;
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 20; i++) {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            begun++;
+            host.run(run, input);
+            await(hasEnded);
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+
+        assertTrue(least > 0 && least <= 192, least + " bytes");
     }
 
     @Test
@@ -345,6 +375,10 @@ class HandlerSandboxTest implements SandboxListener {
             final long token,
             final boolean returned,
             final byte[] result) {
+        ended++;
+        if (isOnlyCounting) {
+            return;
+        }
         final String text = result == null ? "" : new String(result, StandardCharsets.UTF_8);
         heard.add("ended " + sandboxId + " " + token + " " + returned + " " + text);
     }
