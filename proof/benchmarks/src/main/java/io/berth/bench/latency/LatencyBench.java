@@ -71,7 +71,9 @@ public final class LatencyBench implements AutoCloseable {
         final double reference = warmUpWindows();
         final List<Load> loads = plan.loads(reference);
         warmUpOthers(loads);
+        final List<Long> compilerNs = groups.stream().map(SubjectGroup::compilerNs).toList();
         final List<ModeResults> results = measure(loads);
+        describeCompilers(compilerNs, loads.size());
         for (final SubjectGroup group : groups) {
             describe(group);
             turn(
@@ -82,6 +84,17 @@ public final class LatencyBench implements AutoCloseable {
                     });
         }
         return LatencyReport.of(settings, results);
+    }
+
+    /** Notes how busy each subject's compilers were in its turns, which explains long tails. */
+    private void describeCompilers(final List<Long> beforeNs, final int modes) {
+        final double turnsNs = (double) plan.rounds() * modes * (plan.runInNs() + plan.sliceNs());
+        final List<String> shares = new ArrayList<>();
+        for (int i = 0; i < groups.size(); i++) {
+            final long usedNs = Math.max(0, groups.get(i).compilerNs() - beforeNs.get(i));
+            shares.add(groups.get(i).name() + " " + Math.round(100 * usedNs / turnsNs) + " %");
+        }
+        settings.put("share of one core for compiling during the turns", String.join(", ", shares));
     }
 
     private void describe(final SubjectGroup group) {
@@ -187,9 +200,12 @@ public final class LatencyBench implements AutoCloseable {
                         load.mode() == Load.Mode.OPEN
                                 ? plan.longestWarmUpNs() / OPEN_SHARE
                                 : plan.longestWarmUpNs());
+        long compilerNs = group.compilerNs();
         do {
             final LoadResult result = group.run(load);
-            warmUp.add(result);
+            final long beforeNs = compilerNs;
+            compilerNs = group.compilerNs();
+            warmUp.add(result, Math.max(0, compilerNs - beforeNs));
             progress.accept(
                     String.format(
                             "warming up %s, %s: p50 %s us, %s/s",

@@ -15,7 +15,8 @@ public final class LatencyTargets {
     private static final double MAX_P99 = 1.25;
     private static final double LEAST_THROUGHPUT = 0.7;
     private static final double UDP_SHARE = 1.5;
-    private static final double LEAST_THROUGHPUT_OF_BOOKED = 0.25;
+    private static final double LEAST_THROUGHPUT_OF_BOOKED = 0.4;
+    private static final double MAX_P99_OF_BOOKED = 2.5;
 
     /** The subject without replication. It has no target, because its durability is lower. */
     private static final String UNREPLICATED = "unreplicated";
@@ -38,7 +39,7 @@ public final class LatencyTargets {
                     targets.add(leastThroughput(ratio, LEAST_THROUGHPUT));
                 }
             } else if (ratio.to().equals(UDP)) {
-                bookedTarget(ratio).ifPresent(targets::add);
+                bookedTarget(report, ratio).ifPresent(targets::add);
             } else if (ratio.of().equals(DECISION) && !ratio.to().equals(UNREPLICATED)) {
                 targets.add(peerTarget(ratio, fileSyncLevel > 0));
             }
@@ -50,12 +51,23 @@ public final class LatencyTargets {
     }
 
     /** Compares a booked call, which needs no placement decision, with a UDP round trip. */
-    private static Optional<Target> bookedTarget(final ModeRatio ratio) {
+    private static Optional<Target> bookedTarget(
+            final LatencyReport report, final ModeRatio ratio) {
         return switch (ratio.load().mode()) {
             case CLOSED -> Optional.of(most("p50", ratio, ratio.p50(), UDP_SHARE));
             case WINDOW -> Optional.of(leastThroughput(ratio, LEAST_THROUGHPUT_OF_BOOKED));
-            case OPEN -> Optional.empty();
+            case OPEN ->
+                    hasLowestRate(report, ratio)
+                            ? Optional.of(most("p99", ratio, ratio.p99(), MAX_P99_OF_BOOKED))
+                            : Optional.empty();
         };
+    }
+
+    /** Higher rates may exceed the capacity for booked calls, so they have no latency target. */
+    private static boolean hasLowestRate(final LatencyReport report, final ModeRatio ratio) {
+        return report.ratios().stream()
+                .mapToLong(other -> other.load().ratePerS())
+                .noneMatch(rate -> rate > 0 && rate < ratio.load().ratePerS());
     }
 
     /** Returns the target against one competing system; meeting all implies beating the best. */

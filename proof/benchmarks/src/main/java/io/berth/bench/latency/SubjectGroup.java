@@ -39,14 +39,28 @@ final class SubjectGroup implements AutoCloseable {
         return loader.run(load);
     }
 
+    /** Returns the CPU time that the JIT compilers of all processes have used so far. */
+    long compilerNs() {
+        return processes().stream()
+                .mapToLong(
+                        process ->
+                                CompilerTime.totalNs(
+                                        Path.of("/proc", Long.toString(process.pid()))))
+                .sum();
+    }
+
     /** Pauses all processes, the load generator first so it sends nothing to paused servers. */
     void stop() {
+        Signals.send("STOP", processes());
+    }
+
+    private List<ProcessHandle> processes() {
         final List<ProcessHandle> processes = new ArrayList<>();
         if (loader != null) {
             processes.add(loader.handle());
         }
         processes.addAll(subject.servers());
-        Signals.send("STOP", processes);
+        return processes;
     }
 
     /** Resumes all processes, the servers first. */

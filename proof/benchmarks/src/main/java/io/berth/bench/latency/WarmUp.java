@@ -4,15 +4,20 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 
-/** Decides that a subject is warmed up once its recent median latencies are stable. */
+/** Decides that a subject is warmed up once its latency is stable and its compilers are quiet. */
 final class WarmUp {
     private static final int TURNS = 4;
     private static final double STEADY = 1.10;
+
+    /** The share of one core below which the compilers count as quiet. */
+    private static final double QUIET = 0.05;
+
     private static final double NS_PER_S = 1e9;
 
     private final long longestNs;
     private final Deque<Double> p50s = new ArrayDeque<>();
     private final Deque<Double> throughputs = new ArrayDeque<>();
+    private final Deque<Double> compilerShares = new ArrayDeque<>();
     private long spentNs;
 
     /** The warm-up ends after {@code longestNs} even if the latency is not stable. */
@@ -20,8 +25,9 @@ final class WarmUp {
         this.longestNs = longestNs;
     }
 
-    /** Records the result of a warm-up turn. */
-    void add(final LoadResult result) {
+    /** Records the result of a warm-up turn, and the CPU time of the compilers during it. */
+    void add(final LoadResult result, final long compilerNs) {
+        keep(compilerShares, (double) compilerNs / result.elapsedNs());
         spentNs += result.elapsedNs();
         keep(p50s, result.latencyNs().getValueAtPercentile(50));
         keep(throughputs, result.throughputPerS());
@@ -34,9 +40,13 @@ final class WarmUp {
         }
     }
 
-    /** Returns whether the last four median latencies are within 10 % of one another. */
+    /**
+     * Returns whether the last four median latencies are within 10 % of one another, and the
+     * compilers were quiet in those turns.
+     */
     boolean isSteady() {
         return p50s.size() == TURNS
+                && compilerShares.stream().mapToDouble(share -> share).sum() <= QUIET * TURNS
                 && p50s.stream().mapToDouble(p50 -> p50).max().orElseThrow()
                         <= STEADY * p50s.stream().mapToDouble(p50 -> p50).min().orElseThrow();
     }

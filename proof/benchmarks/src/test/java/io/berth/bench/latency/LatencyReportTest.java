@@ -95,16 +95,21 @@ class LatencyReportTest {
 
     @Test
     void shouldCompareBookedCallsWithThePayloadsWay() {
+        final Load faster = Load.open(2 * OPEN.ratePerS(), OPEN.durationNs());
         final LatencyReport report =
                 LatencyReport.of(
                         Map.of(),
                         List.of(
                                 results("udp", CLOSED, 20),
                                 results("udp", OPEN, 20),
+                                results("udp", faster, 20),
                                 results("booked", CLOSED, 31),
-                                results("booked", OPEN, 31)));
+                                results("booked", OPEN, 31),
+                                results("booked", faster, 310)));
         final List<Target> targets = LatencyTargets.of(report, 0);
-        assertEquals(1, targets.size());
+        assertEquals(2, targets.size());
+        assertEquals("booked / udp, open 1000/s, p99", targets.get(1).name());
+        assertEquals(true, targets.get(1).met());
         assertEquals("booked / udp, closed, p50", targets.get(0).name());
         assertEquals(false, targets.get(0).met());
     }

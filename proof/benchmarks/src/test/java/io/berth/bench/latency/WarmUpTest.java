@@ -34,9 +34,29 @@ class WarmUpTest {
         assertEquals("10.0 s (not steady)", warmUp.describe());
     }
 
+    @Test
+    void shouldGoOnWhileTheCompilersAreBusy() {
+        for (int i = 0; i < 4; i++) {
+            add(200, SECOND / 2);
+        }
+        for (int i = 0; i < 4; i++) {
+            assertFalse(warmUp.isDone());
+            add(200, SECOND / 100);
+        }
+
+        assertTrue(warmUp.isDone());
+        assertEquals("8.0 s", warmUp.describe());
+    }
+
     private void add(final long us) {
+        add(us, 0);
+    }
+
+    private void add(final long us, final long compilerNs) {
         final Histogram latency = LoadResult.newHistogram();
         latency.recordValue(us * 1_000);
-        warmUp.add(new LoadResult(100, 100, 0, SECOND, latency, LoadResult.newHistogram()));
+        warmUp.add(
+                new LoadResult(100, 100, 0, SECOND, latency, LoadResult.newHistogram()),
+                compilerNs);
     }
 }

@@ -16,10 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * A local cluster with timeouts long enough that its processes can be paused for minutes. Its JVMs
- * use the optimising compiler, as in production.
- */
+/** A local cluster with timeouts long enough that its processes can be paused for minutes. */
 abstract class BenchCluster implements Subject {
     private static final int NODES = 3;
 
@@ -31,8 +28,18 @@ abstract class BenchCluster implements Subject {
     private final SubjectContext context;
     private long electionsBefore;
 
-    /** Creates the cluster, with keys for {@code workers} workers even if none is started. */
-    BenchCluster(final SubjectContext context, final String nodeMain, final int workers) {
+    /**
+     * Creates the cluster, with keys for {@code workers} workers even if none is started.
+     *
+     * @param measuresNodes whether operations pass through the nodes. If so, all JVMs compile as in
+     *     production. Otherwise they compile as in any local cluster, which limits them on few
+     *     CPUs.
+     */
+    BenchCluster(
+            final SubjectContext context,
+            final String nodeMain,
+            final int workers,
+            final boolean measuresNodes) {
         this.context = context;
         final LocalClusterContext of =
                 new LocalClusterContext()
@@ -49,9 +56,10 @@ abstract class BenchCluster implements Subject {
                         .nodeProperty("berth.cell.worker.short.grace", "20m")
                         .nodeProperty("berth.cell.worker.long.grace", "20m")
                         .nodeProperty("berth.cell.client.grace", "10m")
-                        .workerProperty("berth.bench.pauses", seconds(PAUSE))
-                        .nodeJvmOption(OPTIMISED)
-                        .workerJvmOption(OPTIMISED);
+                        .workerProperty("berth.bench.pauses", seconds(PAUSE));
+        if (measuresNodes) {
+            of.nodeJvmOption(OPTIMISED).workerJvmOption(OPTIMISED);
+        }
         pauseOptions().forEach(of::nodeJvmOption);
         pauseOptions().forEach(of::workerJvmOption);
         cluster = LocalCluster.create(of);

@@ -20,7 +20,7 @@ final class ClusterSubject extends BenchCluster {
     private final boolean decides;
 
     private ClusterSubject(final String name, final boolean decides, final SubjectContext context) {
-        super(context, (decides ? BerthNode.class : EchoNode.class).getName(), WORKERS);
+        super(context, (decides ? BerthNode.class : EchoNode.class).getName(), WORKERS, true);
         this.name = name;
         this.decides = decides;
     }

@@ -33,7 +33,7 @@ final class InvokeSubject extends BenchCluster {
     private final boolean isBooked;
 
     private InvokeSubject(final SubjectContext context, final boolean isBooked) {
-        super(context, BerthNode.class.getName(), WORKERS);
+        super(context, BerthNode.class.getName(), WORKERS, !isBooked);
         this.isBooked = isBooked;
     }
 
