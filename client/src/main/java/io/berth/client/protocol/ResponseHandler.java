@@ -84,6 +84,7 @@ final class ResponseHandler {
         slot.payloadLeft = false;
         slot.runsSent = 0;
         slot.placed = true;
+        slot.placedNs = nowNs;
         slot.placement.set(offered, endpoint);
         slot.enter(Phase.PLACED);
         slot.booked = slot.line != null && slot.placement.isBooking();
@@ -270,7 +271,7 @@ final class ResponseHandler {
             return;
         }
         if (slot.call == null || slot.isSpare()) {
-            sender.free(slot, true);
+            booked.onIdleOver(nowNs, slot, message.end());
             return;
         }
         final long lastRun = message.lastRun();
