@@ -9,7 +9,7 @@ from . import IS_LEGACY
 from .lambda_runtime_marshaller import minor_version
 
 # Lambda has imported these before any function. Importing logging would also configure it.
-COMMON_MODULES = "collections.abc json string threading traceback warnings weakref".split()
+COMMON_MODULES = "collections.abc json string threading warnings weakref".split()
 
 
 def settings() -> "list[object]":
