@@ -79,6 +79,8 @@ public final class PerSandboxBench extends Harness {
                         .nodes(1)
                         .workers(1)
                         .workerJvmOption("-XX:TieredStopAtLevel=4")
+                        // Their memory would count as the function's.
+                        .workerProperty("berth.worker.spares", "0")
                         .workerMaxSandboxes(4 * calls)
                         .workerMemoryMb(4 * calls * MEMORY_MB));
         setTenant(TENANT, 10 * calls);
