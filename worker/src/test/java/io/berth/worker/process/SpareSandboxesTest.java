@@ -48,11 +48,14 @@ class SpareSandboxesTest extends RealProcesses {
     private static final String NODE =
             """
             const own = () => require("child_process").execFileSync("env", ["-0"]).toString().split("\\0").slice(0, -1);
+            const flags = /flags.*/.exec(require("fs").readFileSync("/proc/self/fdinfo/1", "latin1"))[0];
             exports.h = async () => ({
               env: process.env, child: Object.fromEntries(own().map((each) => each.split(/=(.*)/s, 2))),
               place: [process.cwd(), require("fs").readdirSync("."), require("module").globalPaths, process.argv, process.execArgv],
               hour: new Date(0).getHours(), shared: require("shared").v,
               zone: Intl.DateTimeFormat().resolvedOptions().timeZone, main: typeof require.main,
+              flags, listeners: process.eventNames().map((name) => String(name) + process.listenerCount(name)).sort(),
+              modules: Object.keys(require.cache), globals: Reflect.ownKeys(globalThis).map(String).sort(),
             });
             """;
 
@@ -153,6 +156,7 @@ class SpareSandboxesTest extends RealProcesses {
 
         assertEquals(0, processes.spareCounts().ready());
         boxes.forEach(Box::close);
+        driver.host.startProblems(slowOnABusyMachine -> true);
     }
 
     @Test

@@ -10,9 +10,6 @@ const loaded = new Map();
 /** @type {Map<string, Function>} */
 const compiled = new Map();
 
-/** The files that every start loads. */
-const USUAL = "call connection context errors handlers logging loops main settings".split(" ");
-
 /** @param {string} name */
 function compile(name) {
   const filename = __dirname + name.slice(1);
@@ -31,6 +28,7 @@ function load(name) {
   if (!part) {
     loaded.set(name, (part = { exports: {} }));
     const run = compiled.get(name) ?? compile(name);
+    compiled.set(name, run);
     run(load, part, __dirname, __dirname + name.slice(1));
   }
   return part.exports;
@@ -39,12 +37,12 @@ load.resolve = require.resolve;
 
 // Only a file that Node has loaded can import.
 const importUrl = (/** @type {string} */ url) => import(url);
-const start = () => load("./main.cjs").start(importUrl);
 
-if (process.env._BERTH_SPARE) {
-  // They read the function's environment when they run, so a spare only compiles them.
-  for (const name of USUAL) compiled.set(`./${name}.cjs`, compile(`./${name}.cjs`));
-  load("./spare.cjs").awaitFunction(importUrl, start);
-} else {
-  start();
+function start() {
+  // The files read the environment when they run, and a spare has run them without the function's.
+  loaded.clear();
+  load("./main.cjs").start(importUrl);
 }
+
+if (process.env._BERTH_SPARE) load("./spare.cjs").awaitFunction(importUrl, start);
+else start();

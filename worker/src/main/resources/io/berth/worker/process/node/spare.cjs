@@ -1,10 +1,9 @@
 // Waits for a function in a spare sandbox. The worker's class Handover describes the exchange.
 "use strict";
 
-const { existsSync, writeSync } = require("node:fs");
+const { writeSync } = require("node:fs");
 const Module = require("node:module");
 const net = require("node:net");
-const { pathToFileURL } = require("node:url");
 const { format } = require("node:util");
 
 /**
@@ -30,14 +29,27 @@ function become(entries) {
 }
 
 /**
- * Uses the parts of Node that most starts need, because it loads and compiles them at first use.
+ * Loads a handler and runs a call, because Node loads and compiles code at its first use. The
+ * bootstrap's files run again for the function, so this undoes what they did to the process.
  * @param {import("./handlers.cjs").Import} importUrl
  */
-async function warmUp(importUrl) {
-  const file = `${__dirname}/warm.mjs`;
-  existsSync(require.resolve(file));
-  format(new Date().toISOString(), { file });
-  await importUrl(pathToFileURL(file).href);
+async function rehearse(importUrl) {
+  const globals = Object.getOwnPropertySymbols(globalThis);
+  require("./main.cjs");
+  const { Call, buffered } = require("./call.cjs");
+  for (const file of ["echo-module", "echo-script"]) {
+    const handler = await require("./handlers.cjs").load(`${__dirname}/${file}.handler`, importUrl);
+    await new Promise((release) => {
+      const call = new Call({ head: "", body: "{}" }, Object({ answer: () => {}, release }));
+      require("./context.cjs").enter(call, () => buffered(handler)(call));
+    });
+  }
+  format(new Date().toISOString(), {});
+  process.removeAllListeners("beforeExit");
+  for (const symbol of Object.getOwnPropertySymbols(globalThis)) {
+    if (!globals.includes(symbol)) delete Object(globalThis)[symbol];
+  }
+  delete Object(Module)._cache[`${__dirname}/echo-script.cjs`];
 }
 
 /**
@@ -45,7 +57,9 @@ async function warmUp(importUrl) {
  * @param {() => void} start runs the function.
  */
 async function awaitFunction(importUrl, start) {
-  await warmUp(importUrl);
+  await rehearse(importUrl);
+  // Closing a socket would open them, which makes their pipe non-blocking for child processes too.
+  for (const stream of [process.stdout, process.stderr]) Object(stream)._handle?.setBlocking(true);
   const [host, port] = String(process.env.AWS_LAMBDA_RUNTIME_API).split(":");
   const buffer = Buffer.allocUnsafeSlow(65_536);
   let received = Buffer.alloc(0);
