@@ -93,6 +93,7 @@ final class NodeRuntime implements ManagedRuntime {
                     .filter(option -> !given.contains(option.split("=")[0]))
                     .forEach(command::add);
         }
+        NodeCache.attach(site, command);
         command.add(site.runtimeRoot + "/bootstrap.cjs");
         return command;
     }

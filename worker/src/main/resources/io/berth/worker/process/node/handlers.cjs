@@ -4,7 +4,7 @@
 const fs = require("node:fs");
 const path = require("node:path");
 const { runtimeError } = require("./errors.cjs");
-const { isClient4, isLegacy } = require("./settings.cjs");
+const { compiled, isClient4, isLegacy } = require("./settings.cjs");
 
 /** @typedef {(url: string) => Promise<any>} Import */
 
@@ -104,6 +104,7 @@ async function load(name, importUrl) {
   if (parts.length < 2) {
     throw runtimeError("MalformedHandlerName", `Bad handler '${name}': expected file.export`);
   }
+  if (compiled) require("./compiled.cjs").use(compiled);
   let handler;
   try {
     for (const { file, keys } of candidates(path.resolve(ROOT, path.dirname(name)), parts)) {
