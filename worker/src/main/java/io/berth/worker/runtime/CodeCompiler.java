@@ -63,12 +63,15 @@ public final class CodeCompiler {
         try {
             work.run();
         } catch (final IOException | UncheckedIOException failed) {
+            final GuestSpec guest = launch.guest();
+            // Code that is fetched before its first call has no function yet.
+            final String name =
+                    guest.function().isEmpty()
+                            ? "a function of " + guest.tenant()
+                            : guest.tenant() + "/" + guest.function();
             log.accept(
-                    "warning: %s/%s may start slowly, because its code was not fully compiled: %s"
-                            .formatted(
-                                    launch.guest().tenant(),
-                                    launch.guest().function(),
-                                    FileTrees.reason(failed)));
+                    "warning: %s may start slowly, because its code was not fully compiled: %s"
+                            .formatted(name, FileTrees.reason(failed)));
         }
     }
 
