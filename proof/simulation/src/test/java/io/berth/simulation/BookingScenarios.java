@@ -192,6 +192,24 @@ final class BookingScenarios {
         scenario.awaitEnd(running);
     }
 
+    /** Calls every 20 ms until the booking expires, and expects its successor to come unasked. */
+    void renewal() {
+        limit(1);
+        book(0);
+        final long endNs = world.time.nowNs() + 31 * SECOND;
+        final long first = scenario.lastToken();
+        while (scenario.lastToken() == first && world.time.nowNs() < endNs) {
+            scenario.awaitEnd(call(0));
+            scenario.pass(20 * MS);
+        }
+        final SimulatedCall next = call(0);
+        scenario.awaitEnd(next);
+        if (next.recordedRun != 1) {
+            throw new CheckFailure("no unused booking awaited the call: " + next);
+        }
+        scenario.finish();
+    }
+
     // ---- steps
 
     private void limit(final int slots) {

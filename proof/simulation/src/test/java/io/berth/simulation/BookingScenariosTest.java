@@ -3,6 +3,7 @@ package io.berth.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,5 +20,10 @@ class BookingScenariosTest {
         scenarios.run(name);
 
         assertTrue(scenarios.scenario().world().coverage.bookings().granted() > 0);
+    }
+
+    @Test
+    void shouldRenewABookingBetweenTwoCallsWithinALimitOfOne() {
+        new BookingScenarios(Tampering.NONE).renewal();
     }
 }
