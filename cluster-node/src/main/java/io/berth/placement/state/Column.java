@@ -8,6 +8,17 @@ sealed interface Column permits IntColumn, LongColumn {
     /** Returns the index of the row's word that holds this column. */
     int word();
 
+    /** Returns the position of the column's lowest bit in that word. */
+    int shift();
+
+    /** Returns the column's bits, before shifting. */
+    long mask();
+
+    /** Returns the number that is added to a value before it is stored. */
+    default int bias() {
+        return 0;
+    }
+
     /** Returns the number of bits needed for any value of this column. */
     int bits();
 

@@ -10,7 +10,7 @@ public final class NameIndex {
     private static final int HASH_SHIFT = 24;
     private static final int HASH_FACTOR = 0x9E3779B1;
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"rawtypes", "unchecked"})
     private final Object2IntHashMap<String>[] parts = new Object2IntHashMap[PARTS];
 
     /** Returns the index of the record with this name, or -1. */

@@ -9,12 +9,16 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
@@ -25,8 +29,20 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 final class RecordFormat {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
-    /** A column and its field. */
-    private record Saved(Column column, int offset, int length) {}
+    /** A column and its field. It repeats the column's position, so that encoding needs no call. */
+    private record Saved(
+            Column column, int offset, int length, int word, int shift, long mask, long bias) {
+        Saved(final Column column, final int offset, final int length) {
+            this(
+                    column,
+                    offset,
+                    length,
+                    column.word(),
+                    column.shift(),
+                    column.mask(),
+                    column.bias());
+        }
+    }
 
     private final MessageEncoderFlyweight message;
     private final int blockLength;
@@ -63,6 +79,11 @@ final class RecordFormat {
             if (ofField[i].bits() > length * Byte.SIZE) {
                 throw mistake("too narrow a field for " + name);
             }
+            if (length == Long.BYTES
+                    && ofField[i] instanceof IntColumn
+                    && ofField[i].bits() == Integer.SIZE) {
+                throw mistake("too wide a field for the signed " + name);
+            }
             declared.add(new Saved(ofField[i], field.offset() + i * length, length));
         }
     }
@@ -80,7 +101,18 @@ final class RecordFormat {
         if (!fieldsLeft.isEmpty() || !textsLeft.isEmpty()) {
             throw mistake("no column for " + fieldsLeft.keySet() + textsLeft);
         }
+        declared.sort(Comparator.comparingInt(Saved::offset));
         columns = declared.toArray(new Saved[0]);
+        int end = hasIndex ? Integer.BYTES : 0;
+        for (final Saved saved : columns) {
+            if (saved.offset != end) {
+                throw mistake("a gap at offset " + end);
+            }
+            end += saved.length;
+        }
+        if (end != blockLength) {
+            throw mistake("a gap at offset " + end);
+        }
     }
 
     private IllegalStateException mistake(final String what) {
@@ -132,23 +164,30 @@ final class RecordFormat {
         return hasIndex ? from.getInt(at, ORDER) : PlacementState.CELL;
     }
 
-    /** Encodes a row and returns the offset after it. */
-    int write(
-            final RecordTable table, final int index, final MutableDirectBuffer to, final int at) {
+    /**
+     * Encodes a row and returns the offset after it. No calls are placed during a snapshot, so this
+     * checks the bounds once and writes every field as eight bytes, whose excess the next field
+     * overwrites. The buffer therefore needs eight spare bytes after the row.
+     */
+    int write(final RecordTable table, final int index, final UnsafeBuffer to, final int at) {
+        Objects.checkFromIndexSize(at, blockLength + Long.BYTES, to.capacity());
+        final byte[] bytes = to.byteArray();
+        final long address = to.addressOffset() + at;
+        final long[] chunk = table.chunkOf(index);
+        final int row = table.at(index, 0);
         if (hasIndex) {
-            to.putInt(at, index, ORDER);
+            UnsafeApi.putLong(bytes, address, StateDigest.littleEndian(index));
         }
         for (final Saved saved : columns) {
-            final long value = saved.column.in(table.word(index, saved.column));
-            final int place = at + saved.offset;
-            switch (saved.length) {
-                case Byte.BYTES -> to.putByte(place, (byte) value);
-                case Short.BYTES -> to.putShort(place, (short) value, ORDER);
-                case Integer.BYTES -> to.putInt(place, (int) value, ORDER);
-                default -> to.putLong(place, value, ORDER);
-            }
+            final long value = (chunk[row + saved.word] >>> saved.shift & saved.mask) - saved.bias;
+            UnsafeApi.putLong(bytes, address + saved.offset, StateDigest.littleEndian(value));
         }
-        int end = at + blockLength;
+        return texts.isEmpty() ? at + blockLength : writeTexts(table, index, to, at + blockLength);
+    }
+
+    private int writeTexts(
+            final RecordTable table, final int index, final UnsafeBuffer to, final int at) {
+        int end = at;
         for (final TextColumn text : texts) {
             final byte[] bytes = table.get(index, text).getBytes(StandardCharsets.UTF_8);
             to.putShort(end, (short) bytes.length, ORDER);

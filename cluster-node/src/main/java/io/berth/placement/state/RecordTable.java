@@ -214,7 +214,7 @@ public class RecordTable {
     }
 
     /** Returns the position of a row's word within its chunk. */
-    private int at(final int index, final int word) {
+    final int at(final int index, final int word) {
         return (index & CHUNK_MASK) * words + word;
     }
 
@@ -229,6 +229,11 @@ public class RecordTable {
     /** Returns the word of the row that contains the column. */
     final long word(final int index, final Column column) {
         return chunks[index >> CHUNK_BITS][(index & CHUNK_MASK) * words + column.word()];
+    }
+
+    /** Returns the chunk that contains the row. */
+    final long[] chunkOf(final int index) {
+        return chunks[index >> CHUNK_BITS];
     }
 
     final void put(final int index, final Column column, final long value) {

@@ -14,7 +14,6 @@ import io.berth.schemas.snapshot.SharedSlotsEncoder;
 import io.berth.schemas.snapshot.SnapshotEndEncoder;
 import io.berth.schemas.snapshot.SnapshotHeaderEncoder;
 import io.berth.wire.RecordFields;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -139,9 +138,7 @@ public final class StateSnapshotWriter {
             final int offset,
             final int length) {
         final int words = offset + (length & -Long.BYTES);
-        for (int at = offset; at < words; at += Long.BYTES) {
-            digest.add(bytes.getLong(at, ByteOrder.LITTLE_ENDIAN));
-        }
+        digest.addWords(bytes, offset, words - offset);
         for (int at = words; at < offset + length; at++) {
             digest.add(bytes.getByte(at));
         }
