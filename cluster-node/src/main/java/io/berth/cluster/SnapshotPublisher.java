@@ -15,9 +15,13 @@ import org.agrona.concurrent.NanoClock;
 final class SnapshotPublisher implements SnapshotSink {
     static final long STALL_TIMEOUT_NS = 30_000_000_000L;
 
+    /** How many bytes may wait for a sleeping archive: a quarter of the smallest window. */
+    private static final int BATCH_BYTES = 128 << 10;
+
     private final ExclusivePublication publication;
     private final IdleStrategy idleStrategy;
     private final NanoClock clock;
+    private int batchBytes;
 
     /** The clock only limits the wait and does not affect the replicated state. */
     SnapshotPublisher(
@@ -33,6 +37,13 @@ final class SnapshotPublisher implements SnapshotSink {
     public void onRecord(final DirectBuffer buffer, final int offset, final int length) {
         long deadlineNs = 0;
         idleStrategy.reset();
+        batchBytes += length;
+        if (batchBytes > BATCH_BYTES) {
+            // After a reset, this wakes the archive without blocking. It then records while this
+            // thread encodes, instead of only when the window is full.
+            batchBytes = 0;
+            idleStrategy.idle();
+        }
         while (true) {
             final long result = publication.offer(buffer, offset, length);
             if (result > 0) {

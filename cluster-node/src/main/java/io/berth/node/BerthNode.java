@@ -383,6 +383,11 @@ public final class BerthNode implements AutoCloseable {
             return new BackoffIdleStrategy(1, 5, 1_000, 100_000);
         }
 
+        /** Returns an idle strategy for awaiting the driver or the archive, which may be asleep. */
+        private IdleStrategy newAwaitingStrategy() {
+            return waits == null ? newParkingStrategy() : waits.ofDriversClient();
+        }
+
         public MediaDriver.Context driverContext() {
             return TransportContexts.driver(this);
         }
@@ -488,8 +493,7 @@ public final class BerthNode implements AutoCloseable {
         Aeron.Context serviceAeronContext() {
             return DriverSetup.newClientContext(configuration.aeronDir().toString())
                     .useConductorAgentInvoker(waits != null)
-                    .awaitingIdleStrategy(
-                            waits == null ? newParkingStrategy() : waits.ofDriversClient())
+                    .awaitingIdleStrategy(newAwaitingStrategy())
                     .errorHandler(errorHandler)
                     .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
                     .clientName("placement");
@@ -515,7 +519,7 @@ public final class BerthNode implements AutoCloseable {
                     .clusteredService(placement)
                     .serviceName("placement")
                     .epochClock(ProcessClock.INSTANCE)
-                    .archiveContext(archiveClientContext())
+                    .archiveContext(archiveClientContext().idleStrategy(newAwaitingStrategy()))
                     .cycleThresholdNs(CYCLE_THRESHOLD_NS)
                     .snapshotDurationThresholdNs(TimeUnit.SECONDS.toNanos(1))
                     .idleStrategySupplier(
