@@ -109,7 +109,8 @@ public final class AuditLog {
         }
     }
 
-    void save(final SnapshotSink sink) {
+    /** Writes the entries as snapshot records. */
+    public void save(final SnapshotSink sink) {
         copy(tenant -> true).forEach(kept -> AuditRecords.write(kept, sink));
     }
 }

@@ -50,6 +50,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private final EntryEffects effects = new EntryEffects();
     private final AccessView accessView;
     private final HeldResponses held;
+    private final SnapshotTurn snapshotTurn = new SnapshotTurn(SystemNanoClock.INSTANCE);
     private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
     private volatile boolean hasQueued;
@@ -272,6 +273,7 @@ public final class PlacementClusteredService implements ClusteredService {
             if (timeUnit != TimeUnit.NANOSECONDS) {
                 throw new ClusterException("cluster time must count nanoseconds, not " + timeUnit);
             }
+            snapshotTurn.onTerm(logSessionId);
             leadership.onTerm(leadershipTermId, leaderMemberId, timestamp);
             publisher.onNewTerm(leadershipTermId);
             holder.onNewTerm(leadershipTermId);
@@ -337,6 +339,12 @@ public final class PlacementClusteredService implements ClusteredService {
                             + (storage.freeBytes() >> 20)
                             + " MiB are free on the disk");
         }
+        if (cluster.role() == Cluster.Role.FOLLOWER
+                && storage.lacksCpus()
+                && storage.hasLargeState()) {
+            snapshotTurn.await(
+                    cluster.aeron().countersReader(), cluster.logPosition(), heart.sandboxes());
+        }
         final SnapshotPublisher sink =
                 new SnapshotPublisher(
                         snapshotPublication, cluster.idleStrategy(), SystemNanoClock.INSTANCE);
@@ -357,6 +365,7 @@ public final class PlacementClusteredService implements ClusteredService {
             counters.set(ServiceCounters.Kind.ALLOCATED_BYTES, heapUse.allocatedBytes());
             counters.set(ServiceCounters.Kind.COLLECTIONS, heapUse.collections());
             storage.publish(counters);
+            storage.sandboxes(isStarted ? heart.sandboxes() : 0);
         }
         return 0;
     }

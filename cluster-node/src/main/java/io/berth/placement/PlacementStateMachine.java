@@ -112,6 +112,11 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     }
 
     @Override
+    public int sandboxes() {
+        return state.sandboxes.size();
+    }
+
+    @Override
     public int bookingsHeld() {
         return state.openBookings.granted();
     }

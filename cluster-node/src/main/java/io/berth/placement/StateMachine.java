@@ -33,6 +33,11 @@ public interface StateMachine {
     /** Returns the {@link FeatureLevel} in force. */
     int featureLevel();
 
+    /** Returns the number of sandboxes, which largely determines how long a snapshot takes. */
+    default int sandboxes() {
+        return 0;
+    }
+
     /** Returns the number of slots held by bookings. */
     int bookingsHeld();
 
