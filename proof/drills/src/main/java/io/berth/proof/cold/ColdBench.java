@@ -56,8 +56,7 @@ public final class ColdBench extends Harness {
     }
 
     /** Measures the parts, and the cold calls of the user's own functions. */
-    public List<ColdRow> run(final List<Part> parts, final List<ColdFunction> functions)
-            throws IOException {
+    public void run(final List<Part> parts, final List<ColdFunction> functions) throws IOException {
         builds.add(own(Build.current()));
         if (settings.baseline() != null) {
             builds.add(own(Build.baseline(settings.baseline())));
@@ -78,7 +77,11 @@ public final class ColdBench extends Harness {
         for (final ColdFunction function : functions) {
             coldCalls(function);
         }
-        return rows;
+    }
+
+    /** Returns the results so far, which a later failure does not invalidate. */
+    public List<ColdRow> rows() {
+        return List.copyOf(rows);
     }
 
     private void coldCalls(final ColdFunction function) throws IOException {

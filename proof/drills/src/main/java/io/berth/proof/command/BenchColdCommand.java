@@ -106,16 +106,17 @@ final class BenchColdCommand extends ReportingCommand {
         final ColdBench bench =
                 new ColdBench(
                         new ColdBench.Settings(baseline, starts, rounds, settle), progress::update);
-        final List<ColdRow> rows;
         try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
-            rows = bench.run(parts, own);
+            bench.run(parts, own);
         } catch (final IOException ex) {
             throw new CheckFailed(Errors.reason(ex), ex);
         } finally {
             progress.clear();
+            if (!bench.rows().isEmpty()) {
+                print(bench.rows());
+            }
         }
-        print(rows);
-        writeJson(Map.of("machine", Machine.describe(), "rows", rows));
+        writeJson(Map.of("machine", Machine.describe(), "rows", bench.rows()));
     }
 
     private List<Part> parts() {
