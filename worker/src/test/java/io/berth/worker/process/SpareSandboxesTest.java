@@ -101,6 +101,17 @@ class SpareSandboxesTest extends RealProcesses {
     }
 
     @Test
+    void shouldApplyTheFunctionsMemoryLimit() throws IOException {
+        fill();
+        final long before = processes.spareCounts().startsWithSpare();
+
+        try (Box box = python("h = lambda event, context: len(b'x' * (600 << 20))").started()) {
+            assertHas(box.call("").reason(), "Runtime.OutOfMemory");
+        }
+        assertEquals(before + 1, processes.spareCounts().startsWithSpare());
+    }
+
+    @Test
     void shouldReportAFailedInitialisationAsTheFunctionsOwn() throws IOException {
         fill();
         final long before = processes.spareCounts().startsWithSpare();

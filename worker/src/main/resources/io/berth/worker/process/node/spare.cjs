@@ -58,6 +58,8 @@ async function rehearse(importUrl) {
  */
 async function awaitFunction(importUrl, start) {
   await rehearse(importUrl);
+  // Web frameworks and the AWS SDK need them, and they take Node 22 about 25 ms to load.
+  for (const name of ["node:crypto", "node:http"]) require(name);
   // Closing a socket would open them, which makes their pipe non-blocking for child processes too.
   for (const stream of [process.stdout, process.stderr]) Object(stream)._handle?.setBlocking(true);
   const [host, port] = String(process.env.AWS_LAMBDA_RUNTIME_API).split(":");
