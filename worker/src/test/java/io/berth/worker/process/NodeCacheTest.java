@@ -99,7 +99,10 @@ class NodeCacheTest extends RealProcesses {
         assertEquals(PARTS + SEEN, call(withAgent));
         driver.await(() -> !assertDoesNotThrow(this::caches).isEmpty());
         driver.await(() -> call(plain).startsWith("0"));
+        awaitSpare();
+        final long inSpares = processes.spareCounts().startsWithSpare();
         assertEquals(0 + SEEN, call(plain));
+        assertEquals(inSpares + 1, processes.spareCounts().startsWithSpare());
         assertEquals(PARTS + SEEN, call(withAgent));
 
         final Path cache = caches().get(0);
