@@ -52,7 +52,7 @@ final class RecordFormat {
     private final Queue<String> textsLeft = new ArrayDeque<>();
     private final List<TextColumn> texts = new ArrayList<>();
     private final List<Saved> declared = new ArrayList<>();
-    private Saved[] columns;
+    private Saved[] columns = {};
 
     RecordFormat(final MessageEncoderFlyweight message) {
         this.message = message;
@@ -86,6 +86,8 @@ final class RecordFormat {
             }
             declared.add(new Saved(ofField[i], field.offset() + i * length, length));
         }
+        declared.sort(Comparator.comparingInt(Saved::offset));
+        columns = declared.toArray(new Saved[0]);
     }
 
     /** Maps a text column to its field. Text columns must be declared in schema order. */
@@ -96,13 +98,11 @@ final class RecordFormat {
         texts.add(text);
     }
 
-    /** Ends the declarations and checks that every field has a column. */
+    /** Checks that every field has a column. It changes nothing, as threads share a format. */
     void close() {
         if (!fieldsLeft.isEmpty() || !textsLeft.isEmpty()) {
             throw mistake("no column for " + fieldsLeft.keySet() + textsLeft);
         }
-        declared.sort(Comparator.comparingInt(Saved::offset));
-        columns = declared.toArray(new Saved[0]);
         int end = hasIndex ? Integer.BYTES : 0;
         for (final Saved saved : columns) {
             if (saved.offset != end) {
