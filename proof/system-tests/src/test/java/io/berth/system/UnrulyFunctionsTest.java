@@ -214,12 +214,12 @@ class UnrulyFunctionsTest {
                 () -> children().size() + " children");
     }
 
-    /** The processes that functions have started. */
+    /** The processes that functions have started, not the sleep of the worker's trial spare. */
     private static List<ProcessHandle> children() {
         return ProcessHandle.of(cluster.worker(0).identity().orElseThrow().pid())
                 .orElseThrow()
                 .descendants()
-                .filter(process -> process.info().command().orElse("").endsWith("/sleep"))
+                .filter(process -> process.info().commandLine().orElse("").endsWith("/sleep 600"))
                 .toList();
     }
 }
