@@ -29,6 +29,18 @@ final class WatchedLimits implements Limits {
         return "";
     }
 
+    /** A spare runs no function, so it is polled as rarely as a frozen guest. */
+    @Override
+    public String reserve(final GuestSpec blank) {
+        idle = true;
+        return "";
+    }
+
+    @Override
+    public void adopt(final GuestSpec function) {
+        idle = false;
+    }
+
     @Override
     public Optional<CpuCounter> cpuCounter(final Path proc) {
         return Optional.empty();
