@@ -14,13 +14,25 @@ import java.util.stream.Stream;
 
 /** Reads and writes /proc and cgroup files, which can disappear at any time. */
 public final class KernelFiles {
+    /**
+     * The load meter reads many small files each second, and a buffer for each would fill the heap.
+     */
+    private static final ThreadLocal<byte[]> BUFFER =
+            ThreadLocal.withInitial(() -> new byte[8 << 10]);
+
     private KernelFiles() {}
 
     /** Returns the file's trimmed text, or an empty string if the file cannot be read. */
     public static String read(final Path file) {
         // Files.readString first reads one byte, and a sysctl file answers only the first read.
         try (InputStream stream = new FileInputStream(file.toFile())) {
+            final byte[] buffer = BUFFER.get();
+            final int length = stream.readNBytes(buffer, 0, buffer.length);
+            if (length < buffer.length) {
+                return new String(buffer, 0, length, UTF_8).strip();
+            }
             final ByteArrayOutputStream text = new ByteArrayOutputStream();
+            text.writeBytes(buffer);
             stream.transferTo(text);
             return text.toString(UTF_8).strip();
         } catch (final IOException gone) {
