@@ -27,6 +27,8 @@ public final class TraceHeader {
     private static final int USUAL_LENGTH = 112;
     private static final int MAX_CALLS = 32_767;
     private static final int MAX_COUNT = 0xFF;
+    private static final int INT_DIGITS = 8;
+    private static final int LONG_DIGITS = 16;
     private static final HexFormat HEX = HexFormat.of();
     private static final Pattern FIELD = Pattern.compile("[!-~]+");
     private static final Pattern LINEAGE =
@@ -47,12 +49,8 @@ public final class TraceHeader {
     /** Returns the header of a new trace whose first call is to {@code NAME[:QUALIFIER]}. */
     public static String start(final String function) {
         final StringBuilder text = appendRoot(new StringBuilder(USUAL_LENGTH));
-        return text.append(';')
-                .append(newParent())
-                .append(";Sampled=0;Lineage=1:")
-                .append(HEX.toHexDigits(markOf(function)))
-                .append(":0")
-                .toString();
+        appendParent(text.append(';')).append(";Sampled=0;Lineage=1:");
+        return appendHex(text, markOf(function), INT_DIGITS).append(":0").toString();
     }
 
     /** Returns the field {@code Root} of a new trace. */
@@ -62,15 +60,23 @@ public final class TraceHeader {
 
     private static StringBuilder appendRoot(final StringBuilder text) {
         final Random random = ThreadLocalRandom.current();
-        return text.append("Root=1-")
-                .append(HEX.toHexDigits((int) (System.currentTimeMillis() / 1_000)))
-                .append('-')
-                .append(HEX.toHexDigits(random.nextInt()))
-                .append(HEX.toHexDigits(random.nextLong()));
+        appendHex(text.append("Root=1-"), System.currentTimeMillis() / 1_000, INT_DIGITS);
+        appendHex(text.append('-'), random.nextInt(), INT_DIGITS);
+        return appendHex(text, random.nextLong(), LONG_DIGITS);
     }
 
-    private static String newParent() {
-        return "Parent=" + HEX.toHexDigits(ThreadLocalRandom.current().nextLong());
+    private static StringBuilder appendParent(final StringBuilder text) {
+        return appendHex(
+                text.append("Parent="), ThreadLocalRandom.current().nextLong(), LONG_DIGITS);
+    }
+
+    /** Appends the lowest digits of the value. Unlike {@link HexFormat}, this allocates nothing. */
+    private static StringBuilder appendHex(
+            final StringBuilder text, final long value, final int digits) {
+        for (int digit = digits - 1; digit >= 0; digit--) {
+            text.append(HEX.toLowHexDigit((int) (value >>> 4 * digit)));
+        }
+        return text;
     }
 
     /**
@@ -102,7 +108,7 @@ public final class TraceHeader {
                 String.join(
                         ";",
                         root == null ? newRoot() : root,
-                        parent == null ? newParent() : parent,
+                        parent == null ? appendParent(new StringBuilder()) : parent,
                         sampled + others);
         return lineage == null || !lineage.matches()
                 ? new TraceHeader(fields, 0, 0, 0)

@@ -29,6 +29,7 @@ public record FunctionName(String tenant, String region, String name, String qua
             Pattern.compile("\\$(LATEST(\\.PUBLISHED)?)|[a-zA-Z0-9-_$]+");
     private static final int NAME_GROUP = 11;
     private static final int QUALIFIER_GROUP = 13;
+    private static final int ARN_LENGTH = ("arn:aws:lambda::" + ACCOUNT + ":function:").length();
     private static final int MAX_NAME = 256;
     private static final int MAX_QUALIFIER = 128;
 
@@ -51,7 +52,7 @@ public record FunctionName(String tenant, String region, String name, String qua
             match(QUALIFIER, MAX_QUALIFIER, "qualifier", qualifier, violations);
         }
         // Accept the ARNs that Berth returns, even with a non-AWS region such as "local".
-        final String own = text.startsWith("arn:") ? arnPrefix(caller.region()) : null;
+        final String own = text.startsWith("arn:") ? arnOf(caller.region(), "") : null;
         final boolean isOwn =
                 own != null && text.startsWith(own) && !NAME.matcher(own + "f").matches();
         final Matcher form =
@@ -78,7 +79,8 @@ public record FunctionName(String tenant, String region, String name, String qua
 
     /** Most calls give only a name, which is checked without the long pattern. */
     private static boolean isBareName(final String text) {
-        for (final char c : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            final char c = text.charAt(i);
             final boolean isLetter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
             if (!(isLetter || c >= '0' && c <= '9' || c == '-' || c == '_' || c == '.')) {
                 return false;
@@ -106,8 +108,14 @@ public record FunctionName(String tenant, String region, String name, String qua
         return form;
     }
 
-    private static String arnPrefix(final String region) {
-        return "arn:aws:lambda:" + region + ':' + ACCOUNT + ":function:";
+    private static String arnOf(final String region, final String function) {
+        // Every call needs its ARN, and a builder that grows would copy it twice.
+        return new StringBuilder(ARN_LENGTH + region.length() + function.length())
+                .append("arn:aws:lambda:")
+                .append(region)
+                .append(":" + ACCOUNT + ":function:")
+                .append(function)
+                .toString();
     }
 
     public FunctionName withQualifier(final String other) {
@@ -121,7 +129,7 @@ public record FunctionName(String tenant, String region, String name, String qua
 
     /** Returns the ARN, including the qualifier if one was given. */
     public String arn() {
-        return arnPrefix(region) + name + (qualifier == null ? "" : ':' + qualifier);
+        return arnOf(region, qualifier == null ? name : name + ':' + qualifier);
     }
 
     /** Returns the name that the cluster uses: {@code NAME} or {@code NAME:QUALIFIER}. */

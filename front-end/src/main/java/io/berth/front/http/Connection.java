@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -26,7 +27,6 @@ import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -48,7 +48,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Bytes per write, which limits Netty's copies; also the least progress per idle timeout. */
     private static final int SLICE = 64 << 10;
 
-    private static final int USUAL_HEAD = 256;
     private static final long NOT_WAITING = Long.MIN_VALUE;
     private static final AsciiString REQUEST_ID = AsciiString.cached("x-amzn-RequestId");
 
@@ -377,7 +376,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private static byte[] bytesOfOk(final HttpHeaders headers) {
-        final StringBuilder head = new StringBuilder(USUAL_HEAD).append("HTTP/1.1 200 OK\r\n");
+        final StringBuilder head = HttpHeads.begin().append("HTTP/1.1 200 OK\r\n");
         final Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence();
         while (all.hasNext()) {
             final Map.Entry<CharSequence, CharSequence> header = all.next();
@@ -386,7 +385,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     .append(header.getValue().toString())
                     .append("\r\n");
         }
-        return head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
+        return HttpHeads.end(head);
     }
 
     private void pull() {

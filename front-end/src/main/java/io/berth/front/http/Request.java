@@ -9,7 +9,6 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -42,7 +41,7 @@ public final class Request {
     private final Authenticator gate;
     private final String id;
     private Route route;
-    private String[] segments;
+    private PathSegments segments;
     private byte[] body = NOTHING;
     private Upload upload;
     private Caller caller;
@@ -82,7 +81,7 @@ public final class Request {
     }
 
     void routeBy(final Routes routes) {
-        segments = rawPath().split("/", -1);
+        segments = new PathSegments(rawPath());
         route = routes.find(method(), segments);
     }
 
@@ -111,7 +110,7 @@ public final class Request {
 
     /** Returns the decoded path segment that matched {@code {name}} in the route's pattern. */
     public String parameter(final String name) {
-        final String segment = segments[route.indexOf(name)];
+        final String segment = segments.get(route.indexOf(name));
         try {
             return segment.indexOf('%') < 0
                     ? segment
@@ -123,9 +122,7 @@ public final class Request {
 
     /** Returns the undecoded path that matched the route's {@code *}, with a leading slash. */
     public String rest() {
-        return "/"
-                + String.join(
-                        "/", Arrays.copyOfRange(segments, route.fixedLength(), segments.length));
+        return "/" + segments.from(route.fixedLength());
     }
 
     /** Returns the decoded query parameters. */

@@ -145,15 +145,14 @@ public final class Route {
         return pattern.length;
     }
 
-    boolean matches(final String asked, final String[] segments) {
-        final int more = segments.length - pattern.length;
+    boolean matches(final String asked, final PathSegments segments) {
+        final int more = segments.size() - pattern.length;
         // Older SDKs end some paths with a slash.
-        if (more < 0
-                || !hasRest && (more > 1 || more == 1 && !segments[pattern.length].isEmpty())) {
+        if (more < 0 || !hasRest && (more > 1 || more == 1 && !segments.isEmpty(pattern.length))) {
             return false;
         }
         for (int i = 0; i < pattern.length; i++) {
-            if (parameters[i] != null ? segments[i].isEmpty() : !pattern[i].equals(segments[i])) {
+            if (parameters[i] != null ? segments.isEmpty(i) : !segments.is(i, pattern[i])) {
                 return false;
             }
         }

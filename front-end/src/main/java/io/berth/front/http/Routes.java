@@ -86,7 +86,7 @@ public final class Routes {
         return blocking.apply(tenant);
     }
 
-    Route find(final String method, final String[] segments) {
+    Route find(final String method, final PathSegments segments) {
         for (final Route route : routes) {
             if (route.matches(method, segments)) {
                 return route;

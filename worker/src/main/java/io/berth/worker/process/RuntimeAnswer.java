@@ -2,6 +2,8 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.berth.transport.HttpHeads;
+
 /**
  * An encoded HTTP response of the Runtime API.
  *
@@ -13,7 +15,7 @@ record RuntimeAnswer(byte[] head, byte[] body, boolean isLast) {
      * @param lines the status line and the headers, each ending in CRLF.
      */
     static RuntimeAnswer of(final StringBuilder lines, final byte[] body) {
-        return new RuntimeAnswer(lines.append("\r\n").toString().getBytes(ISO_8859_1), body, false);
+        return new RuntimeAnswer(HttpHeads.end(lines), body, false);
     }
 
     /** Returns the same response as the last one of its connection. */

@@ -2,6 +2,7 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.transport.HttpHeads;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.TraceHeader;
 import io.berth.worker.runtime.Runtimes;
@@ -14,8 +15,6 @@ import java.util.HexFormat;
 final class RuntimeAnswers {
     /** The body of a 202 response, which some clients read. */
     private static final byte[] STATUS_OK = "{\"status\":\"OK\"}".getBytes(UTF_8);
-
-    private static final int USUAL_HEAD = 384;
 
     static final String ACCOUNT = "000000000000";
 
@@ -101,7 +100,7 @@ final class RuntimeAnswers {
 
     /** Always declares JSON, whatever the body: AWS's runtime clients crash without that header. */
     private static StringBuilder jsonHead(final String status, final int length) {
-        return new StringBuilder(USUAL_HEAD)
+        return HttpHeads.begin()
                 .append("HTTP/1.1 ")
                 .append(status)
                 .append("\r\nContent-Type: application/json\r\nContent-Length: ")
@@ -111,7 +110,8 @@ final class RuntimeAnswers {
 
     /** Escapes a caller's text into one ASCII line for a header. JSON keeps its meaning. */
     private static String ascii(final String text) {
-        for (final char c : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            final char c = text.charAt(i);
             if (c <= ' ' || c > '~') {
                 return escaped(text);
             }

@@ -113,8 +113,8 @@ final class SessionRuns {
 
     /** Runtimes put the request id into URL paths unescaped, so it must be URL-safe. */
     private static boolean isUsableId(final String id) {
-        for (final char c : id.toCharArray()) {
-            if (!isIdCharacter(c)) {
+        for (int i = 0; i < id.length(); i++) {
+            if (!isIdCharacter(id.charAt(i))) {
                 return false;
             }
         }

@@ -1,0 +1,39 @@
+package io.berth.transport;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+/**
+ * Builds the status line and headers of an HTTP message in a builder that each thread reuses, so
+ * that only the resulting bytes are allocated. A thread can build one head at a time.
+ */
+public final class HttpHeads {
+    private static final int KEPT_CAPACITY = 2 << 10;
+    private static final ThreadLocal<StringBuilder> LINES =
+            ThreadLocal.withInitial(() -> new StringBuilder(KEPT_CAPACITY));
+
+    private HttpHeads() {}
+
+    /** Returns this thread's builder, empty. */
+    public static StringBuilder begin() {
+        final StringBuilder lines = LINES.get();
+        lines.setLength(0);
+        return lines;
+    }
+
+    /** Adds the blank line to lines that each end in CRLF, and encodes them in ISO 8859-1. */
+    public static byte[] end(final StringBuilder lines) {
+        lines.append("\r\n");
+        if (lines.capacity() > KEPT_CAPACITY) {
+            LINES.remove();
+        }
+        final byte[] bytes = new byte[lines.length()];
+        for (int i = 0; i < bytes.length; i++) {
+            final char c = lines.charAt(i);
+            if (c > 0xFF) {
+                return lines.toString().getBytes(ISO_8859_1);
+            }
+            bytes[i] = (byte) c;
+        }
+        return bytes;
+    }
+}
