@@ -3,10 +3,12 @@ package io.berth.proof.command;
 import io.berth.client.ClusterHandle;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.ProofCommand;
+import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ConnectOptions;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.JsonReport;
+import io.berth.proof.load.EchoScript;
 import io.berth.proof.output.PlotFile;
 import io.berth.proof.soak.SoakPlot;
 import io.berth.proof.soak.SoakResult;
@@ -14,6 +16,7 @@ import io.berth.proof.soak.SoakSettings;
 import io.berth.proof.soak.SoakTool;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +26,7 @@ import picocli.CommandLine.Option;
         name = "soak",
         description = {
             "Invokes synthetic functions through the real client, for as long as you like, and reports latencies.",
+            "With --runtime, invokes Node or Python functions over HTTP instead.",
             "The load is open loop: latency counts from each call's scheduled start, which avoids"
                     + " coordinated omission. Reports the time to placement and to the result,"
                     + " separately for warm and cold calls, and prints a line every minute.",
@@ -33,6 +37,16 @@ import picocli.CommandLine.Option;
         })
 public final class SoakCommand extends ReportingCommand implements ProofCommand {
     @Mixin private SoakLoadOptions load;
+
+    @Option(
+            names = "--runtime",
+            paramLabel = "node|python",
+            description = {
+                "With --start: run the functions in processes of this runtime, and call them through"
+                        + " a front end over 512 connections. Every result is verified, and the"
+                        + " processes of the sandboxes are watched too."
+            })
+    private String runtime;
 
     @Option(
             names = "--start-up",
@@ -91,6 +105,12 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
     private Path plot;
 
     @Option(
+            names = "--percentiles",
+            paramLabel = "FILE",
+            description = "Plot latency by percentile to FILE, which ends in .svg.")
+    private Path percentiles;
+
+    @Option(
             names = "--history",
             paramLabel = "DIR",
             description = {
@@ -112,6 +132,11 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
         JsonReport.checkWritable(hlog);
         PlotFile.checkEnding(plot);
         JsonReport.checkWritable(plot);
+        Checks.check(
+                percentiles == null
+                        || percentiles.toString().toLowerCase(Locale.ROOT).endsWith(".svg"),
+                "--percentiles " + percentiles + " must end in .svg");
+        JsonReport.checkWritable(percentiles);
         load.check();
         connection.typedOnly();
         cluster.check(connection.isLocal());
@@ -130,6 +155,7 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
                             s.seed = load.seed;
                             s.history = history;
                             s.intervalLog = hlog;
+                            s.script = script();
                             s.maintenance = cluster.maintenance(load);
                         });
         final SoakResult result = cluster.starts() ? onOwn(settings) : onRunning(settings);
@@ -141,9 +167,28 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
         if (plot != null) {
             SoakPlot.write(plot, result);
         }
+        if (percentiles != null) {
+            SoakPlot.writePercentiles(percentiles, result);
+        }
         if (!result.holds(minCompletedPercent)) {
             throw new CheckFailed(result.complaint(minCompletedPercent));
         }
+    }
+
+    /** Returns the function for {@code --runtime}, or null without that option. */
+    private EchoScript script() {
+        if (runtime == null) {
+            return null;
+        }
+        final String name = runtime.strip().toUpperCase(Locale.ROOT);
+        Checks.check(
+                name.equals("NODE") || name.equals("PYTHON"),
+                "--runtime is node or python, not " + runtime);
+        Checks.check(cluster.starts(), "--runtime needs --start");
+        Checks.check(load.tenants == 1, "--runtime uses one tenant: omit --tenants");
+        Checks.check(
+                history == null, "a front end records no history: omit --history or --runtime");
+        return EchoScript.valueOf(name);
     }
 
     private SoakResult onRunning(final SoakSettings settings) {

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Runs an open-loop load through the real client on its own thread, until the schedule ends or the
- * load is stopped. Its methods may be called from any other thread.
+ * Runs an open-loop load on its own thread, until the schedule ends or the load is stopped. Its
+ * methods may be called from any other thread.
  */
 public class BackgroundLoad implements AutoCloseable {
     private static final Duration AFTER_DEADLINE = Duration.ofSeconds(10);
@@ -17,7 +17,7 @@ public class BackgroundLoad implements AutoCloseable {
     private static final int LEAST_OPEN = 8;
 
     private final LoadSchedule schedule;
-    private final ClientLoadTarget target;
+    private final LoadTarget target;
     private final Duration deadline;
     private final LoadGenerator generator;
     private final Thread thread;
@@ -33,7 +33,7 @@ public class BackgroundLoad implements AutoCloseable {
      */
     public BackgroundLoad(
             final LoadSchedule schedule,
-            final ClientLoadTarget target,
+            final LoadTarget target,
             final Duration deadline,
             final Consumer<LoadCall> listener) {
         this.schedule = schedule;
@@ -82,11 +82,11 @@ public class BackgroundLoad implements AutoCloseable {
 
     /** Returns the ID that the balancer gave the client, or 0 if it has none yet. */
     public long clientId() {
-        return target.client().clientId();
+        return target.clientId();
     }
 
     public ClientCounters counters() {
-        return target.client().counters();
+        return target.counters();
     }
 
     /** Returns whether all calls have finished or the load was abandoned. */

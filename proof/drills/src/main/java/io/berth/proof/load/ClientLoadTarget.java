@@ -6,6 +6,7 @@ import io.berth.client.InvokeClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.PayloadSource;
 import io.berth.client.protocol.CallOutcome;
+import io.berth.client.protocol.ClientCounters;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.EndReason;
@@ -118,7 +119,17 @@ public final class ClientLoadTarget implements LoadTarget {
         hasTransfers = true;
     }
 
-    /** Returns the number of completed calls whose result differed from the expected echo. */
+    @Override
+    public long clientId() {
+        return client.clientId();
+    }
+
+    @Override
+    public ClientCounters counters() {
+        return client.counters();
+    }
+
+    @Override
     public int damagedResults() {
         return damaged;
     }

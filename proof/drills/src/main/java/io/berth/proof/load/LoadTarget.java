@@ -1,5 +1,6 @@
 package io.berth.proof.load;
 
+import io.berth.client.protocol.ClientCounters;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -21,6 +22,21 @@ public interface LoadTarget extends AutoCloseable {
 
     /** Sets the listener that receives finished calls. */
     void listener(Consumer<LoadCall> listener);
+
+    /** Returns the number of completed calls whose result differed from the expected echo. */
+    default int damagedResults() {
+        return 0;
+    }
+
+    /** Returns the ID that the balancer gave the client, or 0 if it has none. */
+    default long clientId() {
+        return 0;
+    }
+
+    /** Returns the counters of the cluster client. They are all 0 if the target has none. */
+    default ClientCounters counters() {
+        return new ClientCounters();
+    }
 
     @Override
     void close();

@@ -17,13 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
 
 /**
  * Triggers the scheduled failovers and snapshots of a local cluster during a soak test. Does
  * nothing for a remote cluster. Not thread safe.
  */
-final class SoakMaintenance implements AutoCloseable {
+final class SoakMaintenance {
     private static final Duration TURN = Duration.ofMillis(100);
     private static final Duration PURGE_LIMIT = Duration.ofSeconds(30);
 
@@ -41,18 +40,21 @@ final class SoakMaintenance implements AutoCloseable {
     private int snapshots;
     private long purgedSegments;
 
-    /** {@code gap} receives the load's finished calls, or is null if no failovers are planned. */
+    /**
+     * @param gap receives the load's finished calls, or is null if no failovers are planned.
+     * @param elections null for a remote cluster.
+     */
     SoakMaintenance(
             final SoakSettings settings,
             final Harness harness,
             final BackgroundLoad load,
             final PlacementGap gap,
-            final boolean isLocal) {
+            final ElectionTimer elections) {
         this.settings = settings;
         this.harness = harness;
         this.load = load;
         this.gap = gap;
-        elections = isLocal ? new ElectionTimer(harness.cluster()).start() : null;
+        this.elections = elections;
     }
 
     /**
@@ -145,10 +147,5 @@ final class SoakMaintenance implements AutoCloseable {
                 purgedSegments,
                 elections.terms(),
                 new Soundness(cluster.sumOfWorkers("berth-worker-double-granted"), equal, history));
-    }
-
-    @Override
-    public void close() {
-        CloseHelper.quietClose(elections);
     }
 }

@@ -15,7 +15,7 @@ final class SoakMeter implements Consumer<LoadCall> {
     private volatile long firstTerm = -1;
     private volatile long lastTerm = -1;
 
-    /** {@code term} supplies the newest leadership term that the client knows. */
+    /** {@code term} supplies a number that rises with each leadership term. */
     SoakMeter(final int warmUpCalls, final LongSupplier term) {
         this.warmUpCalls = warmUpCalls;
         this.term = term;

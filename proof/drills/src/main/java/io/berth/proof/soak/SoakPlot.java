@@ -1,9 +1,14 @@
 package io.berth.proof.soak;
 
+import io.berth.proof.load.EchoScript;
+import io.berth.proof.load.LatencySummary;
 import io.berth.proof.load.LoadInterval;
+import io.berth.proof.output.PercentilePlot;
 import io.berth.proof.output.PlotFile;
 import io.berth.proof.watch.WatchedResource;
+import io.berth.schemas.protocol.PlacementKind;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +27,38 @@ public final class SoakPlot {
 
     public static void write(final Path file, final SoakResult result) {
         PlotFile.write(file, 2, () -> charts(result));
+    }
+
+    /** Plots the latency of the completed calls by percentile. */
+    public static void writePercentiles(final Path file, final SoakResult result) {
+        final Map<String, LatencySummary> latencies = new LinkedHashMap<>();
+        final long all = result.tally().total().count();
+        latencies.put(String.format(Locale.ROOT, "%,d calls", all), result.tally().total());
+        for (final PlacementKind kind :
+                List.of(PlacementKind.WARM, PlacementKind.COLD, PlacementKind.QUEUED)) {
+            final LatencySummary part = result.tally().total(kind);
+            // A single call makes no line, and the line of all calls is there already.
+            if (part.count() > 1 && part.count() < all) {
+                latencies.put(
+                        String.format(
+                                Locale.ROOT,
+                                "%,d %s",
+                                part.count(),
+                                kind.name().toLowerCase(Locale.ROOT)),
+                        part);
+            }
+        }
+        final EchoScript script = result.settings().script();
+        final String title =
+                String.format(
+                        Locale.ROOT,
+                        "%,d calls/s for %,d s%s",
+                        result.settings().ratePerSecond(),
+                        result.settings().length().toSeconds(),
+                        script == null
+                                ? ""
+                                : " over HTTP, runtime " + script.name().toLowerCase(Locale.ROOT));
+        PercentilePlot.write(file, title, latencies);
     }
 
     private static List<XYChart> charts(final SoakResult result) {

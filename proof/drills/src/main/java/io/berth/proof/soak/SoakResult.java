@@ -115,6 +115,9 @@ public record SoakResult(
         map.put("payloadBytes", settings.payloadBytes());
         map.put("seed", settings.seed());
         map.put("runTimeUs", settings.schedule().runNs() / 1_000);
+        if (settings.script() != null) {
+            map.put("runtime", settings.script().name().toLowerCase(Locale.ROOT));
+        }
         map.put("invocations", invocations);
         map.put("completed", tally.completed());
         map.put("functionErrors", tally.functionErrors());
@@ -154,6 +157,9 @@ public record SoakResult(
                 tally.lostEnds(),
                 elections);
         tally.printLatencies(out, 1);
+        if (settings.script() != null) {
+            out.println("over HTTP, a call counts as placed when its result arrives");
+        }
         printRest(out);
         if (end.soundness().history() != null) {
             out.println(end.soundness().history().toText());

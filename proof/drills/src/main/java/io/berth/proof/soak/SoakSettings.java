@@ -1,6 +1,7 @@
 package io.berth.proof.soak;
 
 import io.berth.proof.failover.FailoverSettings;
+import io.berth.proof.load.EchoScript;
 import io.berth.wire.Drafts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
  * @param seed the seed for the choice of functions and for the failovers.
  * @param history the directory in which calls are recorded and checked, or null for no history.
  * @param intervalLog the file for each interval's latencies, or null for no file.
+ * @param script the function to call over HTTP, or null for synthetic functions and the client.
  */
 public record SoakSettings(
         SoakSchedule schedule,
@@ -31,6 +33,7 @@ public record SoakSettings(
         long seed,
         Path history,
         Path intervalLog,
+        EchoScript script,
         Maintenance maintenance) {
     private static final Duration LONG = Duration.ofHours(1);
     private static final Duration MAX_BETWEEN_LOOKS = Duration.ofSeconds(30);
@@ -106,6 +109,7 @@ public record SoakSettings(
         public long seed;
         public Path history;
         public Path intervalLog;
+        public EchoScript script;
         public Maintenance maintenance;
     }
 }

@@ -2,6 +2,8 @@ package io.berth.proof.soak;
 
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
+import io.berth.client.InvokeClientContext;
+import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
 import io.berth.history.HistoryReport;
@@ -12,26 +14,39 @@ import io.berth.ops.local.ClusterHistory;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.output.ProgressLine;
+import io.berth.proof.failover.ElectionTimer;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.RecordedLimits;
 import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.ClientLoadTarget;
+import io.berth.proof.load.EchoScript;
 import io.berth.proof.load.FunctionMix;
+import io.berth.proof.load.HttpLoadTarget;
+import io.berth.proof.load.LoadTarget;
 import io.berth.proof.load.PlacementGap;
+import io.berth.proof.process.ProcessFunctions;
 import io.berth.proof.watch.ResourceWatch;
 import io.berth.proof.watch.WatchedProcess;
 import io.berth.worker.history.HistoryException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
-/** Runs a soak test with synthetic calls, and watches the processes if the cluster is local. */
+/** Runs a soak test and watches the processes if the cluster is local. */
 public final class SoakTool extends Harness {
     private static final String TENANT = "berth-soak";
     private static final int TENANT_CONCURRENCY = 100_000;
     private static final int MEMORY_MB = 32;
+    private static final int PROCESS_MEMORY_MB = 128;
+    private static final int CONNECTIONS = 512;
+
+    /** Processes use real memory, so workers get the limit of {@code berth cluster start}. */
+    private static final int WORKER_MEMORY_MB = 8_192;
+
     private static final int MAX_QUEUED = 100_000;
     private static final long TIMEOUT_ROOM_NS = 10_000_000_000L;
     private static final long SHORTEST_KEEP_ALIVE_NS = 1_000_000;
@@ -70,7 +85,18 @@ public final class SoakTool extends Harness {
                     "berth.worker.history.dir",
                     settings.history().toAbsolutePath().normalize().toString());
         }
-        final LocalCluster cluster = start(context.workersHaveRoom());
+        if (settings.script() == null) {
+            context.workersHaveRoom();
+        } else {
+            context.workerMemoryMb(WORKER_MEMORY_MB)
+                    .frontEnds(1)
+                    // A call is lost if it is sent just as its connection is closed for idleness.
+                    .frontEndProperty("berth.front.idle.timeout", "24h");
+            if (!new InvokeClientContext().bookings()) {
+                context.frontEndJvmOption("-D" + InvokeClientContext.BOOKINGS + "=off");
+            }
+        }
+        final LocalCluster cluster = start(context);
         supervise();
         try (AdminSession cell = AdminSession.connect(cluster.handle(), connectTimeout)) {
             return run(cluster.handle(), connectTimeout, cell, new ArrayList<>(), cluster);
@@ -108,23 +134,22 @@ public final class SoakTool extends Harness {
             final AdminSession cell,
             final List<FunctionSettings> created,
             final LocalCluster cluster) {
-        try (ClusterHistory history = new ClusterHistory(settings.history(), Stream::empty)) {
+        try (ClusterHistory history = new ClusterHistory(settings.history(), Stream::empty);
+                ElectionTimer elections =
+                        cluster == null ? null : new ElectionTimer(cluster).start()) {
             create(cell, created);
             RecordedLimits.inForce(history.drill(), cell);
-            final ResourceWatch watch =
-                    new ResourceWatch(
-                            watched(cluster),
-                            settings.maintenance().settle(),
-                            settings.maintenance().snapshots()
-                                    ? settings.maintenance().snapshotEvery()
-                                    : null);
-            final ClientLoadTarget target =
-                    new ClientLoadTarget(
-                            handle, connectTimeout, settings.deadline(), history.newClient());
-            target.payloadBytes(settings.payloadBytes());
-            created.forEach(function -> target.function(function.tenant(), function.name()));
+            final ResourceWatch watch = watch(cluster);
+            final LoadTarget target =
+                    settings.script() == null
+                            ? connectClient(handle, connectTimeout, history, created)
+                            : connectOverHttp(created);
             final SoakMeter meter =
-                    new SoakMeter(settings.warmUpCalls(), target.client()::leadershipTerm);
+                    new SoakMeter(
+                            settings.warmUpCalls(),
+                            target instanceof final ClientLoadTarget direct
+                                    ? direct.client()::leadershipTerm
+                                    : elections::terms);
             // Tracking gaps uses memory per call, so it is done only with failovers.
             final PlacementGap gap = settings.maintenance().strikes() ? new PlacementGap() : null;
             final BackgroundLoad load =
@@ -135,9 +160,9 @@ public final class SoakTool extends Harness {
                                     settings.deadline(),
                                     gap == null ? meter : meter.andThen(gap)));
             try (SoakReporter reporter =
-                            new SoakReporter(settings, load, meter, watch, progress).start();
-                    SoakMaintenance maintenance =
-                            new SoakMaintenance(settings, this, load, gap, cluster != null)) {
+                    new SoakReporter(settings, load, meter, watch, progress).start()) {
+                final SoakMaintenance maintenance =
+                        new SoakMaintenance(settings, this, load, gap, elections);
                 maintenance.untilOver(reporter);
                 reporter.close();
                 reporter.failIfBroken();
@@ -164,6 +189,29 @@ public final class SoakTool extends Harness {
         }
     }
 
+    private LoadTarget connectClient(
+            final ClusterHandle handle,
+            final Duration connectTimeout,
+            final ClusterHistory history,
+            final List<FunctionSettings> functions) {
+        final ClientLoadTarget target =
+                new ClientLoadTarget(
+                        handle, connectTimeout, settings.deadline(), history.newClient());
+        target.payloadBytes(settings.payloadBytes());
+        functions.forEach(function -> target.function(function.tenant(), function.name()));
+        return target;
+    }
+
+    private LoadTarget connectOverHttp(final List<FunctionSettings> functions) {
+        final URI url = URI.create(cluster().frontEnds().url(0));
+        return new HttpLoadTarget(
+                new InetSocketAddress(url.getHost(), url.getPort()),
+                CONNECTIONS,
+                functions.stream().map(FunctionSettings::name).toList(),
+                settings.payloadBytes(),
+                settings.deadline());
+    }
+
     /**
      * Waits until no call is in flight and checks the history. Returns null without a history.
      *
@@ -187,7 +235,7 @@ public final class SoakTool extends Harness {
         final int all = mix.functions() + mix.coldFunctions();
         for (int i = 0; i < all; i++) {
             failIfClosed();
-            final FunctionSettings function = function(i, i >= mix.functions());
+            final FunctionSettings function = withCode(function(i, i >= mix.functions()));
             cell.createFunction(function);
             created.add(function);
             if (progress.isDue(System.nanoTime())) {
@@ -197,6 +245,9 @@ public final class SoakTool extends Harness {
     }
 
     private String tenant(final int index) {
+        if (settings.script() != null) {
+            return LoopbackAuthenticator.TENANT;
+        }
         return settings.tenants() == 1 ? TENANT : TENANT + "-" + index;
     }
 
@@ -208,17 +259,43 @@ public final class SoakTool extends Harness {
                             s.timeoutNs = settings.schedule().runNs() + TIMEOUT_ROOM_NS;
                             s.keepAliveNs = Math.max(SHORTEST_KEEP_ALIVE_NS, keepAlive.toNanos());
                             s.expectedStartUpNs = settings.startUp().toNanos();
-                            s.memoryMb = MEMORY_MB;
+                            s.memoryMb = settings.script() == null ? MEMORY_MB : PROCESS_MEMORY_MB;
                             s.maxQueued = MAX_QUEUED;
                         });
     }
 
-    private static List<WatchedProcess> watched(final LocalCluster cluster) {
+    /** Gives the function its code, if it runs in processes. */
+    private FunctionSettings withCode(final FunctionSettings function) {
+        final EchoScript script = settings.script();
+        return script == null
+                ? function
+                : ProcessFunctions.script(
+                        cluster(), function, script.runtime(), script.file(), script.source());
+    }
+
+    private ResourceWatch watch(final LocalCluster cluster) {
         final List<WatchedProcess> watched = new ArrayList<>();
         if (cluster != null) {
             cluster.processes().map(WatchedProcess::of).forEach(watched::add);
         }
         watched.add(WatchedProcess.self("soak"));
-        return watched;
+        final SoakSettings.Maintenance maintenance = settings.maintenance();
+        final ResourceWatch watch =
+                new ResourceWatch(
+                        watched,
+                        maintenance.settle(),
+                        maintenance.snapshots() ? maintenance.snapshotEvery() : null);
+        if (settings.script() != null) {
+            watch.watchSandboxes(() -> startedByWorkers(cluster));
+        }
+        return watch;
+    }
+
+    private static List<ProcessHandle> startedByWorkers(final LocalCluster cluster) {
+        return cluster.workers().stream()
+                .flatMap(worker -> worker.identity().stream())
+                .flatMap(worker -> ProcessHandle.of(worker.pid()).stream())
+                .flatMap(ProcessHandle::descendants)
+                .toList();
     }
 }

@@ -88,6 +88,9 @@ final class ProcessWatch {
         Arrays.fill(held, ProcFiles.UNKNOWN);
         set(held, WatchedResource.OFF_HEAP, offHeap(proc, status));
         set(held, WatchedResource.HEAP, gcLog == null ? ProcFiles.UNKNOWN : gcLog.heapAfter());
+        if (process.isOfSandbox()) {
+            set(held, WatchedResource.PRIVATE_MEMORY, status.anonymous());
+        }
         set(held, WatchedResource.THREADS, status.threads());
         set(held, WatchedResource.FILE_HANDLES, proc.fileHandles());
         readDirectories(held);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,9 @@ public final class ResourceWatch {
     private final Map<WatchedResource, Long> limits = new EnumMap<>(WatchedResource.class);
     private long startNs = Long.MIN_VALUE;
 
+    /** Null if no sandboxes are watched. */
+    private SandboxWatch sandboxes;
+
     /**
      * @param settle the minimum warm-up; a quarter of a process's time is used if that is longer.
      * @param purgeEvery the time between log purges, or null if the log may grow without limit.
@@ -52,17 +56,25 @@ public final class ResourceWatch {
         }
     }
 
+    /** Also watches the processes of sandboxes, which {@code running} lists for each sample. */
+    public synchronized void watchSandboxes(final Supplier<List<ProcessHandle>> running) {
+        sandboxes = new SandboxWatch(running, settle);
+    }
+
     /** Samples every process. {@code nowNs} comes from a monotonic clock. */
     public synchronized void look(final long nowNs) {
         if (startNs == Long.MIN_VALUE) {
             startNs = nowNs;
         }
         processes.forEach(process -> process.look(nowNs));
+        if (sandboxes != null) {
+            sandboxes.look(nowNs);
+        }
     }
 
     /** Returns the total resident bytes of all processes in their latest samples. */
     public synchronized long rss() {
-        long sum = 0;
+        long sum = sandboxes == null ? 0 : sandboxes.rss();
         for (final ProcessWatch process : processes) {
             final ResourceSeries last = last(process);
             sum += isSeen(last) ? last.rss(last.size() - 1) : 0;
@@ -93,6 +105,9 @@ public final class ResourceWatch {
                         .filter(Objects::nonNull)
                         .forEach(growing::add);
             }
+        }
+        if (sandboxes != null) {
+            growing.addAll(sandboxes.growing());
         }
         return growing;
     }
@@ -269,6 +284,9 @@ public final class ResourceWatch {
                                         process,
                                         gc -> ReportText.tenths(gc.longestPauseNs() / NS_PER_MS)))
                 .print(out);
+        if (sandboxes != null) {
+            sandboxes.print(out);
+        }
         final List<String> unjudged = notJudged();
         if (!unjudged.isEmpty()) {
             out.println("run too short to assess resource growth: " + String.join(", ", unjudged));
@@ -303,6 +321,9 @@ public final class ResourceWatch {
         }
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("processes", all);
+        if (sandboxes != null) {
+            map.put("sandboxes", sandboxes.toMap());
+        }
         map.put("growing", growing().stream().map(Growth::toMap).toList());
         map.put("notJudged", notJudged());
         map.put("faults", faults());

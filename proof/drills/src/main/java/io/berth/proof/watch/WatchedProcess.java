@@ -15,9 +15,37 @@ import java.util.function.Supplier;
  * @param home the directory of its logs and data, or null.
  * @param aeronDirectory its media driver's directory, or null.
  * @param gcLog its GC log file, or null.
+ * @param isOfSandbox whether all its private memory is tested for growth.
  */
 public record WatchedProcess(
-        String name, Supplier<OptionalLong> pid, Path home, Path aeronDirectory, Path gcLog) {
+        String name,
+        Supplier<OptionalLong> pid,
+        Path home,
+        Path aeronDirectory,
+        Path gcLog,
+        boolean isOfSandbox) {
+    /** Describes a process that is not part of a sandbox. */
+    public WatchedProcess(
+            final String name,
+            final Supplier<OptionalLong> pid,
+            final Path home,
+            final Path aeronDirectory,
+            final Path gcLog) {
+        this(name, pid, home, aeronDirectory, gcLog, false);
+    }
+
+    static WatchedProcess ofSandbox(final ProcessHandle process) {
+        final String command = process.info().command().orElse("process");
+        return new WatchedProcess(
+                "%s %s in a sandbox"
+                        .formatted(command.substring(command.lastIndexOf('/') + 1), process.pid()),
+                () -> OptionalLong.of(process.pid()),
+                null,
+                null,
+                null,
+                true);
+    }
+
     /** A process of a local cluster. */
     public static WatchedProcess of(final LocalProcess process) {
         return new WatchedProcess(

@@ -11,6 +11,9 @@ public enum WatchedResource {
     /** What was left in the Java heap after its last collection. */
     HEAP("heap after a collection", "heapAfterGcBytes", true, 32 << 20, 6 << 20),
 
+    /** All private memory of a process in a sandbox, whose heap is not known from outside. */
+    PRIVATE_MEMORY("private memory", "privateBytes", true, 32 << 20, 12 << 20),
+
     /** The size of the media driver's files, which grows if streams are not closed. */
     SHARED_MEMORY("shared memory", "sharedMemoryBytes", true, 16 << 20, 4 << 20),
 

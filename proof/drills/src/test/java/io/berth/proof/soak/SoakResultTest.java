@@ -50,6 +50,7 @@ class SoakResultTest {
                         17,
                         null,
                         null,
+                        null,
                         SoakSettings.Maintenance.NONE);
         return new SoakResult(
                 settings,

@@ -1,0 +1,298 @@
+package io.berth.proof.load;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
+import io.berth.ops.CheckFailed;
+import io.berth.ops.output.Errors;
+import io.berth.schemas.protocol.PlacementKind;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * Sends a load to a front end, whose functions must be {@link EchoScript}s. No call is sent twice.
+ * HTTP does not show when a call is placed, so the arrival of its result counts as its placement.
+ *
+ * <p>The number of connections is fixed, so that it cannot be mistaken for a leak. A call that
+ * finds them all busy waits here, and that time is part of its latency. The connections have their
+ * own thread, which notes the time of a response without polling.
+ */
+public final class HttpLoadTarget implements LoadTarget {
+    private static final int MAX_RESPONSE = 1 << 20;
+    private static final long TURN_MS = 100;
+
+    private final EventLoopGroup loop =
+            new MultiThreadIoEventLoopGroup(
+                    1,
+                    new DefaultThreadFactory("berth-load-http", true),
+                    NioIoHandler.newFactory());
+    private final InetSocketAddress address;
+    private final List<String> functions;
+    private final int payloadBytes;
+    private final long deadlineNs;
+    private final Queue<LoadCall> ended = new ConcurrentLinkedQueue<>();
+    private Consumer<LoadCall> listener;
+
+    // Only the connections' thread changes these.
+    private final List<Connection> connections = new ArrayList<>();
+    private final Deque<Connection> idle = new ArrayDeque<>();
+    private final Queue<Call> waiting = new ArrayDeque<>();
+    private volatile int damaged;
+
+    private record Call(int index, String function, String payload, long startNs) {}
+
+    /**
+     * Opens the connections, or throws {@link CheckFailed}.
+     *
+     * @param payloadBytes the least size of a payload.
+     */
+    public HttpLoadTarget(
+            final InetSocketAddress address,
+            final int connectionCount,
+            final List<String> functions,
+            final int payloadBytes,
+            final Duration deadline) {
+        this.address = address;
+        this.functions = List.copyOf(functions);
+        this.payloadBytes = payloadBytes;
+        deadlineNs = deadline.toNanos();
+        for (int i = 0; i < connectionCount; i++) {
+            final ChannelFuture connected = connect().awaitUninterruptibly();
+            if (!connected.isSuccess()) {
+                close();
+                throw new CheckFailed(
+                        "cannot connect to the front end: " + Errors.reason(connected.cause()));
+            }
+        }
+        loop.scheduleWithFixedDelay(this::expire, TURN_MS, TURN_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private ChannelFuture connect() {
+        final ChannelFuture connected =
+                new Bootstrap()
+                        .group(loop)
+                        .channel(NioSocketChannel.class)
+                        .handler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(final Channel channel) {
+                                        channel.pipeline()
+                                                .addLast(
+                                                        new HttpResponseDecoder(),
+                                                        new HttpObjectAggregator(MAX_RESPONSE),
+                                                        new Connection());
+                                    }
+                                })
+                        .connect(address);
+        connected.channel().closeFuture().addListener(closed -> reconnect());
+        return connected;
+    }
+
+    private void reconnect() {
+        if (!loop.isShuttingDown()) {
+            loop.schedule(this::connect, TURN_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Override
+    public void invoke(
+            final int index,
+            final int functionIndex,
+            final long runNs,
+            final long intendedStartNs) {
+        final Call call =
+                new Call(
+                        index,
+                        functions.get(functionIndex),
+                        EchoScript.payload(index, runNs, payloadBytes),
+                        intendedStartNs);
+        loop.execute(
+                () -> {
+                    waiting.add(call);
+                    sendWaiting();
+                });
+    }
+
+    private void sendWaiting() {
+        while (!waiting.isEmpty() && !idle.isEmpty()) {
+            idle.pop().send(waiting.remove());
+        }
+    }
+
+    private void expire() {
+        while (!waiting.isEmpty() && isOverdue(waiting.peek())) {
+            end(waiting.remove(), ClientEnd.NOT_RUN, EndReason.DEADLINE, PlacementKind.NONE);
+        }
+        for (final Connection connection : List.copyOf(connections)) {
+            if (connection.call != null && isOverdue(connection.call)) {
+                connection.giveUp(EndReason.DEADLINE);
+            }
+        }
+    }
+
+    private boolean isOverdue(final Call call) {
+        return System.nanoTime() - call.startNs > deadlineNs;
+    }
+
+    private void end(final Call call, final FullHttpResponse response) {
+        final int status = response.status().code();
+        if (status != 200) {
+            // Only a 409 means that the function may have run.
+            final ClientEnd end = status == 409 ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN;
+            end(call, end, reasonOf(status), PlacementKind.NONE);
+        } else if (response.headers().contains("X-Amz-Function-Error")) {
+            end(call, ClientEnd.RAN, EndReason.FUNCTION_ERROR, PlacementKind.NONE);
+        } else {
+            final PlacementKind kind =
+                    EchoScript.kindOf(call.payload, response.content().toString(US_ASCII));
+            if (kind == PlacementKind.NONE) {
+                damaged++;
+            }
+            end(call, ClientEnd.RAN, EndReason.NONE, kind);
+        }
+    }
+
+    /** Returns the nearest reason, as a status is less precise than the client's outcome. */
+    private static EndReason reasonOf(final int status) {
+        return switch (status) {
+            case 404 -> EndReason.UNKNOWN_FUNCTION;
+            case 429 -> EndReason.NO_CAPACITY;
+            case 500 -> EndReason.UNAVAILABLE;
+            default -> EndReason.OTHER;
+        };
+    }
+
+    private void end(
+            final Call call,
+            final ClientEnd end,
+            final EndReason reason,
+            final PlacementKind kind) {
+        final long nowNs = System.nanoTime();
+        final long placedNs = end == ClientEnd.RAN ? nowNs : LoadCall.NEVER;
+        ended.add(
+                new LoadCall(
+                        call.index, end, reason, kind, call.startNs, placedNs, nowNs, 0, 0, 1));
+    }
+
+    @Override
+    public int poll() {
+        int count = 0;
+        for (LoadCall call = ended.poll(); call != null; call = ended.poll()) {
+            listener.accept(call);
+            count++;
+        }
+        return count;
+    }
+
+    /** Sleeps until the next call is due. Responses have their times already, so they can wait. */
+    @Override
+    public void idle(final int work, final long longestNs) {
+        LockSupport.parkNanos(longestNs);
+    }
+
+    @Override
+    public void listener(final Consumer<LoadCall> ends) {
+        listener = ends;
+    }
+
+    @Override
+    public int damagedResults() {
+        return damaged;
+    }
+
+    @Override
+    public void close() {
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    /** A connection, which carries one call at a time. */
+    private final class Connection extends SimpleChannelInboundHandler<FullHttpResponse> {
+        private Channel channel;
+        private Call call;
+
+        @Override
+        public void channelActive(final ChannelHandlerContext context) {
+            channel = context.channel();
+            connections.add(this);
+            idle.push(this);
+            sendWaiting();
+        }
+
+        void send(final Call next) {
+            call = next;
+            final String request =
+                    "POST /2015-03-31/functions/"
+                            + call.function
+                            + "/invocations HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
+                            + call.payload.length()
+                            + "\r\n\r\n"
+                            + call.payload;
+            channel.writeAndFlush(
+                    Unpooled.wrappedBuffer(request.getBytes(US_ASCII)), channel.voidPromise());
+        }
+
+        @Override
+        protected void channelRead0(
+                final ChannelHandlerContext context, final FullHttpResponse response) {
+            if (call == null || response.decoderResult().isFailure()) {
+                giveUp(EndReason.OTHER);
+                return;
+            }
+            end(call, response);
+            call = null;
+            if (HttpUtil.isKeepAlive(response)) {
+                idle.push(this);
+                sendWaiting();
+            } else {
+                channel.close();
+            }
+        }
+
+        /** Closes the connection. Its call, if it has one, may or may not have run. */
+        void giveUp(final EndReason reason) {
+            if (call != null) {
+                end(call, ClientEnd.UNKNOWN, reason, PlacementKind.NONE);
+                call = null;
+            }
+            idle.remove(this);
+            channel.close();
+        }
+
+        @Override
+        public void channelInactive(final ChannelHandlerContext context) {
+            connections.remove(this);
+            giveUp(EndReason.OTHER);
+        }
+
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
+            context.close();
+        }
+    }
+}
