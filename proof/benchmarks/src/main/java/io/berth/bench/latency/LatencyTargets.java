@@ -13,7 +13,7 @@ public final class LatencyTargets {
     private static final String UDP = "udp";
     private static final double MAX_P50 = 1.10;
     private static final double MAX_P99 = 1.25;
-    private static final double LEAST_THROUGHPUT = 0.7;
+    private static final double LEAST_THROUGHPUT = 0.8;
     private static final double UDP_SHARE = 1.5;
     private static final double LEAST_THROUGHPUT_OF_BOOKED = 0.4;
     private static final double MAX_P99_OF_BOOKED = 2.5;

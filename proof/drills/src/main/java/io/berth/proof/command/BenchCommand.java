@@ -120,7 +120,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
             description =
                     "Maximum warm-up per system and mode, up to 10m; a third runs at a constant"
                             + " rate. Ends early when four consecutive medians are within 10 %%"
-                            + " (default: 10s; 3s with --quick).")
+                            + " and the compilers are quiet (default: 10s; 3s with --quick).")
     private Duration warmUp;
 
     @Option(
