@@ -71,7 +71,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private final CompletableFuture<EventLoop> eventLoop = new CompletableFuture<>();
     private CodeCache cache;
     private volatile Launcher launcher;
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
     /**
      * Also cleans up the sandboxes that a killed worker left in the same directory.
@@ -128,8 +128,15 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
 
     /** Acquires the function's code, which the spec names as {@code TENANT/DIGEST}. */
     CodeCache.Code code(final SandboxSpec spec) throws IOException {
+        requireOpen();
         directory.create();
         return cache().acquire(spec.tenant(), spec.code().substring(spec.tenant().length() + 1));
+    }
+
+    private void requireOpen() throws IOException {
+        if (isClosed) {
+            throw new IOException("the worker is shutting down");
+        }
     }
 
     private synchronized CodeCache cache() throws IOException {
@@ -144,9 +151,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     }
 
     synchronized Launcher launcher() throws IOException {
-        if (isClosed) {
-            throw new IOException("the worker is shutting down");
-        }
+        requireOpen();
         if (launcher == null) {
             // Probe first: a full disk could make 'auto' settle on weaker isolation permanently.
             directory.probe();
@@ -216,7 +221,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         check.close();
         spares.close();
         if (launcher != null) {
-            launcher.close();
+            compiler.close(launcher::close);
         }
         pool.shutdown();
     }

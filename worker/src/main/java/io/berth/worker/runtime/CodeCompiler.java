@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -22,7 +21,7 @@ public final class CodeCompiler {
     /** Names compilers in their tenant's CPU share. No function can have this name. */
     static final String FUNCTION = "(compiler)";
 
-    private final Executor queue = new IdleQueue();
+    private final IdleQueue queue = new IdleQueue();
     private final Consumer<String> log;
 
     private interface Work {
@@ -59,10 +58,24 @@ public final class CodeCompiler {
         }
     }
 
+    /**
+     * Stops compiling, so that nothing writes to the worker's directory afterwards.
+     *
+     * @param endSandboxes ends all sandboxes, which includes that of a running compiler.
+     */
+    public void close(final Runnable endSandboxes) {
+        queue.stop();
+        endSandboxes.run();
+        queue.awaitEnd();
+    }
+
     private void attempt(final Launch launch, final Work work) {
         try {
             work.run();
         } catch (final IOException | UncheckedIOException failed) {
+            if (queue.isStopped()) {
+                return;
+            }
             final GuestSpec guest = launch.guest();
             // Code that is fetched before its first call has no function yet.
             final String name =

@@ -1,14 +1,15 @@
 package io.berth.worker.runtime;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.berth.config.BackgroundThread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongPredicate;
 
 /**
  * Runs background work one piece at a time, each a second after the start that asked for it and
@@ -20,25 +21,64 @@ final class IdleQueue implements Executor {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final Path LOAD = Path.of("/proc/loadavg");
 
-    private final Executor thread =
-            new ThreadPoolExecutor(
-                    0,
-                    1,
-                    1,
-                    TimeUnit.MINUTES,
-                    new LinkedBlockingQueue<>(),
-                    new DefaultThreadFactory("berth-compiler", true));
+    private final Executor thread;
+    private final LongPredicate isDue;
+    private final Lock running = new ReentrantLock();
+    private volatile boolean isStopped;
+
+    IdleQueue() {
+        this(BackgroundThread.onDemand("berth-compiler"), IdleQueue::isDue);
+    }
+
+    /**
+     * @param isDue tells whether a piece may run after it has waited that many nanoseconds.
+     */
+    IdleQueue(final Executor thread, final LongPredicate isDue) {
+        this.thread = thread;
+        this.isDue = isDue;
+    }
 
     @Override
     public void execute(final Runnable work) {
         final long askedNs = System.nanoTime();
         thread.execute(
                 () -> {
-                    while (!isDue(System.nanoTime() - askedNs)) {
+                    while (!isStopped && !isDue.test(System.nanoTime() - askedNs)) {
                         LockSupport.parkNanos(POLL_NS);
                     }
-                    work.run();
+                    runUnlessStopped(work);
                 });
+    }
+
+    private void runUnlessStopped(final Runnable work) {
+        running.lock();
+        try {
+            if (!isStopped) {
+                work.run();
+            }
+        } finally {
+            running.unlock();
+        }
+    }
+
+    /** Drops all work that has not begun, now and later. */
+    void stop() {
+        isStopped = true;
+    }
+
+    boolean isStopped() {
+        return isStopped;
+    }
+
+    /** Waits a few seconds at most for the piece that was running when the queue stopped. */
+    void awaitEnd() {
+        try {
+            if (running.tryLock(MAX_DELAY_NS, TimeUnit.NANOSECONDS)) {
+                running.unlock();
+            }
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static boolean isDue(final long waitedNs) {
