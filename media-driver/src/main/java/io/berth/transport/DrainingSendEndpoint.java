@@ -8,6 +8,7 @@ import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SM;
 
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
@@ -31,6 +32,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final NanoClock clock;
     private final HeartbeatFilter heartbeats = new HeartbeatFilter();
     private final Cork cork;
+    private final ResponseHandshake handshake;
     private DriverConductorProxy conductor;
     private WatchedSocket socket;
     private DatagramReceiver receiver;
@@ -52,6 +54,26 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         clock = context.senderCachedNanoClock();
         final CorkRule rule = waiter == null ? null : waiter.corkRule(channel);
         cork = rule == null ? null : new Cork(rule, context.mtuLength(), super::send);
+        handshake =
+                waiter != null && channel.isResponseControlMode()
+                        ? new ResponseHandshake(context)
+                        : null;
+    }
+
+    @Override
+    public void registerForSend(final NetworkPublication publication) {
+        super.registerForSend(publication);
+        if (handshake != null) {
+            handshake.onAdded(publication);
+        }
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication) {
+        super.unregisterForSend(publication);
+        if (handshake != null) {
+            handshake.onRemoved(publication);
+        }
     }
 
     @Override
@@ -112,9 +134,20 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             final int length,
             final InetSocketAddress srcAddress,
             final DriverConductorProxy conductorProxy) {
-        super.onStatusMessage(message, buffer, length, srcAddress, conductorProxy);
         conductor = conductorProxy;
+        onStatus(message, buffer, length, srcAddress);
         drain(buffer);
+    }
+
+    private void onStatus(
+            final StatusMessageFlyweight message,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source) {
+        super.onStatusMessage(message, buffer, length, source, conductor);
+        if (handshake != null) {
+            handshake.onStatusMessage(message);
+        }
     }
 
     /** Drains only after a status message, which always precedes NAKs, has set the conductor. */
@@ -153,7 +186,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
         switch (FrameDescriptor.frameType(buffer, 0)) {
             case HDR_TYPE_SM:
-                super.onStatusMessage(status, buffer, length, source, conductor);
+                onStatus(status, buffer, length, source);
                 break;
             case HDR_TYPE_NAK:
                 super.onNakMessage(nak, buffer, length, source);

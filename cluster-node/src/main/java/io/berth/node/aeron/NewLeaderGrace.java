@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.berth.transport.AeronFields;
 import java.lang.reflect.Field;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -95,7 +96,7 @@ public final class NewLeaderGrace {
         final ConsensusModule.Context context = module.context();
         final Object agent = AeronFields.read(module, "conductor");
         final ClusterMember[] members = (ClusterMember[]) AeronFields.read(agent, "activeMembers");
-        final Field leaderHeard = AeronFields.find(agent, "timeOfLastLogUpdateNs");
+        final Field leaderHeard = AeronFields.find(agent.getClass(), "timeOfLastLogUpdateNs");
         final IdleStrategy idleStrategy = context.idleStrategy();
         install(
                 nowNs -> {

@@ -1,25 +1,28 @@
-package io.berth.node.aeron;
+package io.berth.transport;
 
-import io.berth.node.NodeStartException;
 import java.lang.reflect.Field;
 
 /** Accesses Aeron's private fields where it has no hook. A missing field fails the start. */
 public final class AeronFields {
     private AeronFields() {}
 
-    static Field find(final Object owner, final String name) {
+    /** Finds a field of the class or of a superclass. */
+    public static Field find(final Class<?> type, final String name) {
         try {
-            final Field field = owner.getClass().getDeclaredField(name);
+            final Field field = type.getDeclaredField(name);
             field.setAccessible(true);
             return field;
         } catch (final NoSuchFieldException failure) {
-            throw unsupported(failure);
+            if (type.getSuperclass() == null) {
+                throw unsupported(failure);
+            }
+            return find(type.getSuperclass(), name);
         }
     }
 
     public static Object read(final Object owner, final String name) {
         try {
-            return find(owner, name).get(owner);
+            return find(owner.getClass(), name).get(owner);
         } catch (final IllegalAccessException failure) {
             throw unsupported(failure);
         }
@@ -27,13 +30,13 @@ public final class AeronFields {
 
     public static void write(final Object owner, final String name, final Object value) {
         try {
-            find(owner, name).set(owner, value);
+            find(owner.getClass(), name).set(owner, value);
         } catch (final IllegalAccessException failure) {
             throw unsupported(failure);
         }
     }
 
-    static void setLong(final Field field, final Object owner, final long value) {
+    public static void setLong(final Field field, final Object owner, final long value) {
         try {
             field.setLong(owner, value);
         } catch (final IllegalAccessException failure) {
@@ -41,8 +44,8 @@ public final class AeronFields {
         }
     }
 
-    private static NodeStartException unsupported(final ReflectiveOperationException failure) {
-        return NodeStartException.badEnvironment(
+    private static DriverStartException unsupported(final ReflectiveOperationException failure) {
+        return new DriverStartException(
                 "this version of Aeron or Java is not supported: " + failure);
     }
 }
