@@ -14,6 +14,10 @@ final class JavaCommand {
     private static final List<String> COMMON =
             List.of(
                     "-XX:+UseSerialGC",
+                    // Otherwise loading classes causes full collections during the first calls.
+                    "-XX:MetaspaceSize=128m",
+                    // Otherwise the next 15 young collections all copy the long-lived objects.
+                    "-XX:MaxTenuringThreshold=1",
                     "-Xshare:auto",
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
