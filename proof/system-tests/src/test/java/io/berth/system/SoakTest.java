@@ -2,6 +2,7 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -32,6 +33,25 @@ class SoakTest {
         final JsonNode report = new ObjectMapper().readTree(Path.of(file("soak.json")).toFile());
         checkCalls(report);
         checkProcesses(report);
+    }
+
+    @Test
+    void shouldCallProcessesOverHttpAndPlotTheirPercentiles() throws IOException {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "needs python3");
+        final Said said =
+                Said.run(
+                        "soak --start --nodes 1 --workers 1 --runtime python --functions 1 --rate 20"
+                                + " --duration 2s --warm-up 2s --json="
+                                + file("http.json")
+                                + " --percentiles",
+                        file("http.svg"));
+
+        assertEquals(0, said.code(), said::toString);
+        final JsonNode report = new ObjectMapper().readTree(Path.of(file("http.json")).toFile());
+        assertEquals(40, report.get("completed").asInt(), report::toString);
+        assertEquals(0, report.get("damagedResults").asInt(), report::toString);
+        assertTrue(report.at("/watch/processes/front-end-0/threads").asInt() > 1, report::toString);
+        assertTrue(Files.readString(Path.of(file("http.svg"))).contains("<svg"));
     }
 
     private String soak() {
