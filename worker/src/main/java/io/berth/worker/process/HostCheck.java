@@ -88,6 +88,9 @@ final class HostCheck implements AutoCloseable {
 
     private String afterFailedStart(final boolean hasItsCode, final long failedNs) {
         synchronized (this) {
+            if (timer.isShutdown()) {
+                return null;
+            }
             checkDirectory();
             // Starts that fail together share one test launch.
             if (hasItsCode && directoryFault == null && failedNs - launchedNs > 0) {
@@ -118,6 +121,9 @@ final class HostCheck implements AutoCloseable {
     }
 
     private synchronized void checkPeriodically() {
+        if (timer.isShutdown()) {
+            return;
+        }
         if (directoryFault != null || !directory.looksWritable()) {
             checkDirectory();
         }
@@ -155,9 +161,6 @@ final class HostCheck implements AutoCloseable {
 
     private void publish() {
         final String found = directoryFault == null ? launchFault : directoryFault;
-        if (timer.isShutdown()) {
-            return;
-        }
         if (found != null && fault == null) {
             log.accept("not ready: " + found);
         } else if (found == null && fault != null) {
@@ -166,8 +169,9 @@ final class HostCheck implements AutoCloseable {
         fault = found;
     }
 
+    /** Waits for a check that is under way, so that none writes a file afterwards. */
     @Override
-    public void close() {
+    public synchronized void close() {
         timer.shutdown();
     }
 }

@@ -29,12 +29,17 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The resources shared by a worker's process sandboxes. They start with the first sandbox. */
 public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHost, AutoCloseable {
     private static final int LONG_HEADS = 8;
+
+    /** The longest wait of {@link #close} for a start, whose download may hang. */
+    private static final long CLOSE_LIMIT_S = 5;
 
     private final ProcessSettings settings;
     private final Supplier<CodeSource> source;
@@ -69,6 +74,10 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                         return thread;
                     });
     private final CompletableFuture<EventLoop> eventLoop = new CompletableFuture<>();
+
+    /** Work that may write files holds the read lock, so that {@link #close} can wait for it. */
+    private final ReadWriteLock writers = new ReentrantReadWriteLock();
+
     private CodeCache cache;
     private volatile Launcher launcher;
     private volatile boolean isClosed;
@@ -104,7 +113,15 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
             final SandboxSpec spec, final NoticeQueue notices, final RunLog output) {
         final ProcessSandbox sandbox = new ProcessSandbox(spec, notices, output);
         check.watch();
-        pool.execute(() -> sandbox.start(this));
+        pool.execute(
+                () -> {
+                    writers.readLock().lock();
+                    try {
+                        sandbox.start(this);
+                    } finally {
+                        writers.readLock().unlock();
+                    }
+                });
         return sandbox;
     }
 
@@ -116,6 +133,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
      */
     public void expect(final String code, final int memoryMb) throws IOException {
         final SandboxSpec spec = new SandboxSpec(0, 0, 0, memoryMb, 1, 0, "", code, 0, false, "");
+        writers.readLock().lock();
         try (CodeCache.Code held = code(spec)) {
             final Launcher opened = launcher();
             final Launch launch = runtimes.prepare(spec, held, opened, line -> {});
@@ -123,6 +141,8 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
             compiler.compileLater(held, launch, opened);
         } catch (final NoEntryPoint ignored) {
             // The function's first start reports it.
+        } finally {
+            writers.readLock().unlock();
         }
     }
 
@@ -214,15 +234,26 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return longHeads;
     }
 
-    /** Terminates all sandbox processes. */
+    /** Terminates all sandbox processes, and waits until nothing writes to their directory. */
     @Override
-    public synchronized void close() {
-        isClosed = true;
+    public void close() {
         check.close();
+        final Launcher opened;
+        synchronized (this) {
+            isClosed = true;
+            opened = launcher;
+        }
         spares.close();
-        if (launcher != null) {
-            compiler.close(launcher::close);
+        if (opened != null) {
+            compiler.close(opened::close);
         }
         pool.shutdown();
+        try {
+            if (writers.writeLock().tryLock(CLOSE_LIMIT_S, TimeUnit.SECONDS)) {
+                writers.writeLock().unlock();
+            }
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
