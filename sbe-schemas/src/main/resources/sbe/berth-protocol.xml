@@ -621,7 +621,7 @@
     <field name="turnNs" id="9" type="int64" description="its turn lasts so long from its first run"/>
     <field name="sandboxSlot" id="8" type="uint16" description="slot inside the sandbox, from 0"/>
   </sbe:message>
-  <sbe:message name="KeepBooking" id="72" sinceVersion="2" description="Command: the recall is withdrawn; a booking that has refused a run ends all the same">
+  <sbe:message name="KeepBooking" id="72" sinceVersion="2" description="Command: withdraws the recall of a booking, or renews it if it has none. A booking that has refused a run still ends">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
     <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
     <field name="workerId" id="3" type="uint64" description="worker id issued by the log"/>

@@ -1,10 +1,12 @@
 package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
+import static io.berth.placement.state.RecordTable.NO_SESSION;
 
 import io.berth.placement.message.WorkerRequests.BookingRuns;
 import io.berth.placement.message.WorkerRequests.BookingUse;
 import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
@@ -12,6 +14,7 @@ import io.berth.placement.state.LongColumn;
 import io.berth.placement.state.OpenBookings;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.InvocationState;
@@ -27,6 +30,12 @@ public final class Bookings {
 
     /** Maximum jitter subtracted from the duration, so that bookings do not expire together. */
     private static final long SPREAD_NS = DURATION_NS / 5;
+
+    /** How long before its expiry a booking is renewed. Workers report once a second. */
+    private static final long RENEWAL_NS = 4_000_000_000L;
+
+    /** A booking with this many runs is left to expire, so that its run number cannot overflow. */
+    private static final int MAX_RENEWED_RUNS = Integer.MAX_VALUE / 2;
 
     /** Last run number of a booking whose worker was lost. */
     static final long NOT_KNOWN = -1;
@@ -170,7 +179,32 @@ public final class Bookings {
             core.scheduler.mark(function);
             if (booking != NONE && isBooking(booking)) {
                 core.rebalancer.bookingRan(booking, worker);
+                renewIfDue(booking, function);
             }
+        }
+    }
+
+    /**
+     * Renews a booking that is in use, so that no call has to wait for its successor. It expires
+     * instead if a waiting call might use its slot, because recalls search only a few bookings.
+     */
+    private void renewIfDue(final int booking, final int function) {
+        final long ageNs = state.nowNs() - invocations.get(booking, InvocationTable.GRANTED_AT_NS);
+        if (ageNs < durationNs(invocations.get(booking, InvocationTable.TOKEN)) - RENEWAL_NS
+                || !state.level.isAtLeast(3)) {
+            return;
+        }
+        final int client = invocations.get(booking, InvocationTable.CLIENT);
+        final int tenant = state.functions.get(function, FunctionTable.TENANT);
+        if (!isToEnd(booking)
+                && client != NONE
+                && state.clients.get(client, ClientTable.SESSION_ID) != NO_SESSION
+                && state.tenants.get(tenant, TenantTable.QUEUED) == 0
+                && !core.capacity.isContended()
+                && invocations.get(booking, InvocationTable.LAST_RUN) < MAX_RENEWED_RUNS
+                && core.steps.areLeft()) {
+            invocations.set(booking, InvocationTable.GRANTED_AT_NS, state.nowNs());
+            core.invocations.command(booking, WorkerCommands.KEEP);
         }
     }
 

@@ -2,8 +2,6 @@ package io.berth.client.protocol;
 
 import io.berth.client.protocol.BookingPool.Line;
 import io.berth.client.protocol.RequestSlot.Phase;
-import io.berth.schemas.protocol.InvocationState;
-import io.berth.wire.BookingMark;
 
 /**
  * Assigns calls to bookings, which are leases on concurrency slots (rules 44 and 45), and releases
@@ -25,13 +23,6 @@ final class BookedRuns {
 
     /** How much newer a booked call may be than a call it overtakes that awaits a request slot. */
     static final long OVERTAKEN_NS = 5_000_000L;
-
-    /**
-     * How recently an expired booking must have been used to be renewed, and how long its successor
-     * waits for a call. An unused booking cannot be recalled quickly, so this is less than the 50
-     * ms for which another client's call without mayWait waits for a recall.
-     */
-    static final long RENEWAL_NS = 40_000_000L;
 
     /** A worker in contact with the leader ends an idle booking within this time. */
     private static final long OVERDUE_NS = 1_500_000_000L;
@@ -147,47 +138,11 @@ final class BookedRuns {
         slot.payloadLeft = false;
         slot.runsSent = 0;
         slot.runAtNs = Alarm.NEVER;
-        if (slot.placement.sequence == 0) {
-            // A worker ends a used booking itself, but does not know of an unused one.
-            slot.leaveToAny(nowNs + (slot.isRenewal ? RENEWAL_NS : UNUSED_NS));
-        } else if (isExpiring(nowNs, slot)) {
-            slot.leaveRequestToAny(Alarm.NEVER); // a renewal repeats this call's request
-        } else {
-            slot.leaveToAny(Alarm.NEVER);
-        }
+        // A worker ends a used booking itself, but does not know of an unused one.
+        slot.leaveToAny(slot.placement.sequence == 0 ? nowNs + UNUSED_NS : Alarm.NEVER);
         core.alarm.at(slot.call.deadlineAtNs);
         slot.line.addIdle(nowNs, slot);
         sender.armResync(nowNs, slot);
-    }
-
-    /** Whether the slot's booking has reached its maximum duration, or is about to. */
-    private static boolean isExpiring(final long nowNs, final RequestSlot slot) {
-        return nowNs - slot.placedNs
-                >= BookingMark.durationNs(slot.placement.payloadLength) - RENEWAL_NS;
-    }
-
-    /**
-     * Frees the slot of a booking that ended without a call. If it expired while in use, this asks
-     * for its successor at once, so that the next call need not wait for the Raft log. Asking any
-     * earlier would take a second slot, and could start a sandbox or throttle another client.
-     */
-    void onIdleOver(final long nowNs, final RequestSlot slot, final InvocationState end) {
-        final Line line = slot.line;
-        final Call model = slot.call;
-        final boolean expiredInUse =
-                end == InvocationState.COMPLETED
-                        && slot.phase() == Phase.BOOKED
-                        && slot.placement.sequence > 0
-                        && nowNs - slot.idleSinceNs <= RENEWAL_NS
-                        && isExpiring(slot.idleSinceNs, slot);
-        sender.free(slot, true);
-        if (expiredInUse
-                && line.wantsBooking()
-                && core.session.isReady()
-                && core.slots.hasFree()
-                && core.calls.first() == null) {
-            sender.openRenewal(nowNs, core.slots.takeFree(), line, model);
-        }
     }
 
     private void run(final long nowNs, final RequestSlot slot, final Call call) {

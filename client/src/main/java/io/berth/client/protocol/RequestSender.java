@@ -70,30 +70,9 @@ final class RequestSender {
                         Math.min(
                                 MAX_WIRE_DEADLINE_NS,
                                 call.beginByNs - nowNs - headStart(nowNs, call)));
-        sendFirst(nowNs, slot);
-    }
-
-    /** Opens a request for a booking that has no call yet, with the parameters of {@code model}. */
-    void openRenewal(
-            final long nowNs,
-            final RequestSlot slot,
-            final BookingPool.Line line,
-            final Call model) {
-        forget(slot);
-        slot.call = model;
-        slot.leaveRequestToAny(nowNs + BookedRuns.RENEWAL_NS);
-        slot.isRenewal = true;
-        line.startAsking(slot, slot.call);
-        slot.sequence++;
-        slot.enter(Phase.SENT);
-        slot.deadlineNs = BookedRuns.UNUSED_NS;
-        sendFirst(nowNs, slot);
-    }
-
-    private void sendFirst(final long nowNs, final RequestSlot slot) {
         slot.logDelayNs = roundTrip.pauseNs();
         slot.pending = RequestSlot.INVOKE;
-        core.alarm.at(slot.call.deadlineAtNs);
+        core.alarm.at(call.deadlineAtNs);
         flush(nowNs, slot);
     }
 

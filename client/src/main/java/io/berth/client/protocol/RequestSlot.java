@@ -124,12 +124,6 @@ final class RequestSlot {
     /** The placement is a booking, and its sequence field numbers the latest run. */
     boolean booked;
 
-    /** The request was opened without a call, to replace a booking that has expired. */
-    boolean isRenewal;
-
-    /** When the current placement arrived. */
-    long placedNs;
-
     long idleSinceNs;
 
     /** The next idle booking of the same function, which was used less recently. */
@@ -205,6 +199,5 @@ final class RequestSlot {
         booked = false;
         isAtLimit = false;
         wasSpare = false;
-        isRenewal = false;
     }
 }

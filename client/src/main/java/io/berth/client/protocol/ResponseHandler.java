@@ -84,7 +84,6 @@ final class ResponseHandler {
         slot.payloadLeft = false;
         slot.runsSent = 0;
         slot.placed = true;
-        slot.placedNs = nowNs;
         slot.placement.set(offered, endpoint);
         slot.enter(Phase.PLACED);
         slot.booked = slot.line != null && slot.placement.isBooking();
@@ -271,7 +270,7 @@ final class ResponseHandler {
             return;
         }
         if (slot.call == null || slot.isSpare()) {
-            booked.onIdleOver(nowNs, slot, message.end());
+            sender.free(slot, true);
             return;
         }
         final long lastRun = message.lastRun();

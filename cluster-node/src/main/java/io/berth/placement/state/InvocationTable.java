@@ -42,7 +42,7 @@ public final class InvocationTable extends RecordTable {
     /** Cluster time of the invocation's arrival. */
     public static final LongColumn QUEUED_AT_NS = ROW.word("queuedAtNs");
 
-    /** Cluster time of the placement. */
+    /** Cluster time of the placement, or of a booking's last renewal. */
     public static final LongColumn GRANTED_AT_NS = ROW.word("grantedAtNs");
 
     public static final LongColumn PAYLOAD_LENGTH = ROW.word("payloadLength");

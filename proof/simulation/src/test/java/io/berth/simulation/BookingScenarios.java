@@ -192,20 +192,18 @@ final class BookingScenarios {
         scenario.awaitEnd(running);
     }
 
-    /** Calls every 20 ms until the booking expires, and expects its successor to come unasked. */
+    /** Calls without a pause for longer than two bookings last, and expects no new placement. */
     void renewal() {
         limit(1);
         book(0);
-        final long endNs = world.time.nowNs() + 31 * SECOND;
-        final long first = scenario.lastToken();
-        while (scenario.lastToken() == first && world.time.nowNs() < endNs) {
+        final long placements = scenario.said("placed");
+        final long endNs = world.time.nowNs() + 61 * SECOND;
+        scenario.runsTake(50 * SHORT_NS);
+        while (world.time.nowNs() < endNs) {
             scenario.awaitEnd(call(0));
-            scenario.pass(20 * MS);
         }
-        final SimulatedCall next = call(0);
-        scenario.awaitEnd(next);
-        if (next.recordedRun != 1) {
-            throw new CheckFailure("no unused booking awaited the call: " + next);
+        if (scenario.said("placed") != placements) {
+            throw new CheckFailure("a call had to wait for a new booking");
         }
         scenario.finish();
     }

@@ -23,7 +23,7 @@ class BookingScenariosTest {
     }
 
     @Test
-    void shouldRenewABookingBetweenTwoCallsWithinALimitOfOne() {
+    void shouldRenewABusyBookingWithinALimitOfOne() {
         new BookingScenarios(Tampering.NONE).renewal();
     }
 }

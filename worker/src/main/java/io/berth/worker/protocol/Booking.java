@@ -25,6 +25,9 @@ final class Booking extends Timed {
     long firstRunNs;
     long longestNs;
 
+    /** When the booking reaches its maximum duration, unless the balancer renews it. */
+    long expiresNs;
+
     /** When the booking's last run finished. */
     long idleSinceNs;
 

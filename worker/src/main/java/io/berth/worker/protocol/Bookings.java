@@ -83,6 +83,7 @@ final class Bookings {
         booking.occupiedAtRoundNs = 0;
         load.bookingChanged(booking);
         booking.longestNs = BookingMark.durationNs(run.payloadLength());
+        booking.expiresNs = nowNs + booking.longestNs;
         // The clock's origin is arbitrary, so 0 is not a valid default.
         lookedNs = open.isEmpty() ? nowNs : lookedNs;
         booking.openIndex = open.size();
@@ -166,15 +167,23 @@ final class Bookings {
         poll(nowNs);
     }
 
-    /** Withdraws a recall. A booking that has already ended or refused a run stays ended. */
-    void keep(final long sandboxId, final int sandboxSlot, final long token) {
+    /**
+     * Withdraws the booking's recall, or renews the booking if it has none. A booking that has
+     * already ended or refused a run stays ended.
+     */
+    void keep(final long nowNs, final long sandboxId, final int sandboxSlot, final long token) {
         final RunSlot slot = table.slot(sandboxId, sandboxSlot);
-        if (slot == null || slot.booking.recalledToken != token) {
+        if (slot == null) {
             return;
         }
-        forgetRecall(slot.booking);
-        if (slot.booking.state == Booking.State.RECALLED) {
-            slot.booking.state = Booking.State.OPEN;
+        final Booking booking = slot.booking;
+        if (booking.recalledToken == token) {
+            forgetRecall(booking);
+            if (booking.state == Booking.State.RECALLED) {
+                booking.state = Booking.State.OPEN;
+            }
+        } else if (booking.token == token) {
+            booking.expiresNs = nowNs + booking.longestNs;
         }
     }
 
@@ -266,7 +275,7 @@ final class Bookings {
 
     private static boolean isIdleOrOld(final long nowNs, final Booking booking) {
         return booking.state != Booking.State.OVER
-                && (nowNs - booking.firstRunNs >= booking.longestNs
+                && (nowNs - booking.expiresNs >= 0
                         || !booking.slot.isRunning()
                                 && !booking.slot.isReceiving(booking.token)
                                 && nowNs - booking.idleSinceNs >= IDLE_NS);

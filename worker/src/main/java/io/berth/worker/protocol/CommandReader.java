@@ -60,7 +60,7 @@ final class CommandReader {
             }
             case KeepBookingDecoder.TEMPLATE_ID -> {
                 keep.wrapAndApplyHeader(buffer, offset, header);
-                bookings.keep(keep.sandboxId(), keep.sandboxSlot(), keep.token());
+                bookings.keep(nowNs, keep.sandboxId(), keep.sandboxSlot(), keep.token());
             }
             default ->
                     throw new IllegalArgumentException(

@@ -251,6 +251,25 @@ class WorkerBookingsTest extends BookedSlot {
     }
 
     @Test
+    void shouldCountItsLongestTimeFromARenewal() {
+        for (int number = 1; number <= 109; number++) {
+            if (number == 51) {
+                worker.commandKeep(SANDBOX, TOKEN);
+            } else if (number == 80) {
+                worker.commandKeep(SANDBOX, TOKEN - 1);
+            }
+            run(number);
+            ended();
+            pass(500);
+        }
+        assertEquals(List.of(), words());
+        run(110);
+        pass(700);
+        ended();
+        assertEquals(List.of(endedAfter(110)), words());
+    }
+
+    @Test
     void shouldNotEndWhileNoLeaderIsHeard() {
         runs(1, 1);
         worker.protocol.onDisconnected(worker.nowNs);

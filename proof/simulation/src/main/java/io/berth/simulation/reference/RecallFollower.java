@@ -28,6 +28,8 @@ import java.util.function.Predicate;
 final class RecallFollower {
     private static final long SHORTEST_TURN_NS = 5_000_000L;
 
+    private static final long EARLIEST_RENEWAL_NS = 20_000_000_000L;
+
     /** The time within which a required recall must be issued. */
     private static final long PATIENCE_NS = 1_000_000_000L;
 
@@ -84,11 +86,9 @@ final class RecallFollower {
         switch (command.name()) {
             case "recallBooking" -> recall(booking, command);
             case "keepBooking" -> {
-                if (booking != null) {
-                    check(
-                            booking.isChosen,
-                            "a recall is withdrawn for a booking that was not recalled",
-                            command);
+                if (booking != null && !booking.isChosen) {
+                    renew(booking, command);
+                } else if (booking != null) {
                     booking.isRecalled = false;
                     booking.isRecallUnclear = false;
                     booking.isToldToRun = false;
@@ -102,6 +102,16 @@ final class RecallFollower {
                 }
             }
         }
+    }
+
+    private void renew(final Invocation booking, final Call command) {
+        check(
+                cell.level >= 3
+                        && booking.isBooking()
+                        && cell.nowNs - booking.grantedAtNs >= EARLIEST_RENEWAL_NS,
+                "a booking is kept although it is neither recalled nor about to expire",
+                command);
+        booking.grantedAtNs = cell.nowNs;
     }
 
     /** Applies a revoke that is first seen as a retransmission, as its worker was disconnected. */
