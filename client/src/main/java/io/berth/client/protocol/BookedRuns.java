@@ -115,7 +115,7 @@ final class BookedRuns {
         return slot.isAtLimit ? nowNs + AT_LIMIT_NS : nextCheckNs(nowNs, slot);
     }
 
-    /** Aligns the checks of requests that cover held calls, because each alarm scans all slots. */
+    /** Aligns the checks of requests that cover held calls, because each alarm scans the slots. */
     private static long nextCheckNs(final long nowNs, final RequestSlot slot) {
         return isCounted(slot)
                 ? nowNs + 2 * COVER_NS - Math.floorMod(nowNs, COVER_NS)

@@ -149,8 +149,9 @@ final class CallQueue {
     }
 
     void pollSlots(final long nowNs) {
-        for (int i = 0; i < core.slots.granted(); i++) {
-            final RequestSlot slot = core.slots.at(i);
+        for (RequestSlot slot = core.slots.nextWatched(0);
+                slot != null;
+                slot = core.slots.nextWatched(slot.index + 1)) {
             final Call call = slot.call;
             if (slot.loggedEnd != null
                     && nowNs >= Math.min(slot.resultLimitNs, call.deadlineAtNs)) {

@@ -190,6 +190,7 @@ final class RequestSender {
 
     void want(final long nowNs, final RequestSlot slot, final int what) {
         slot.pending |= what;
+        core.slots.watch(slot); // a free slot may have to release a late placement
         flush(nowNs, slot);
     }
 

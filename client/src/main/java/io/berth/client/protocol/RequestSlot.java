@@ -200,4 +200,13 @@ final class RequestSlot {
         isAtLimit = false;
         wasSpare = false;
     }
+
+    /** Whether the slot has no request, no timer and nothing to send. */
+    boolean isAtRest() {
+        return phase == Phase.FREE
+                && call == null
+                && pending == 0
+                && logAtNs == Alarm.NEVER
+                && runAtNs == Alarm.NEVER;
+    }
 }

@@ -1,5 +1,7 @@
 package io.berth.client.protocol;
 
+import java.util.BitSet;
+
 /**
  * The request slots of the current client id. Free slots are reused in FIFO order, which delays
  * each slot's reuse as long as possible.
@@ -7,6 +9,10 @@ package io.berth.client.protocol;
 final class SlotTable {
     private final RequestSlot[] slots;
     private final int[] freeRing;
+
+    /** The slots that may have a timer or an unsent message. A front end has 4,096, mostly free. */
+    private final BitSet watched;
+
     private int freeHead;
     private int freeCount;
     private int granted;
@@ -14,6 +20,7 @@ final class SlotTable {
     SlotTable(final int capacity) {
         slots = new RequestSlot[capacity];
         freeRing = new int[capacity];
+        watched = new BitSet(capacity);
         for (int i = 0; i < capacity; i++) {
             slots[i] = new RequestSlot(i);
             slots[i].clearRequest();
@@ -25,6 +32,7 @@ final class SlotTable {
         granted = 0;
         freeCount = 0;
         freeHead = 0;
+        watched.clear();
         for (final RequestSlot slot : slots) {
             slot.reset();
         }
@@ -60,7 +68,34 @@ final class SlotTable {
         final RequestSlot slot = slots[freeRing[freeHead]];
         freeHead = freeHead + 1 == freeRing.length ? 0 : freeHead + 1;
         freeCount--;
+        watch(slot);
         return slot;
+    }
+
+    /** Includes the slot in {@link #nextWatched} until it is at rest. */
+    void watch(final RequestSlot slot) {
+        watched.set(slot.index);
+    }
+
+    /** Returns the first slot from this index on that is not at rest, or null if there is none. */
+    RequestSlot nextWatched(final int from) {
+        for (int i = watched.nextSetBit(from); i >= 0; i = watched.nextSetBit(i + 1)) {
+            if (!slots[i].isAtRest()) {
+                return slots[i];
+            }
+            watched.clear(i);
+        }
+        assert missesNone();
+        return null;
+    }
+
+    private boolean missesNone() {
+        for (int i = 0; i < granted; i++) {
+            if (!watched.get(i) && !slots[i].isAtRest()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Makes a slot without an open request available again, unless it is retired. */
