@@ -53,6 +53,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private final SnapshotTurn snapshotTurn = new SnapshotTurn(SystemNanoClock.INSTANCE);
     private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
+    private Runnable onLoaded = () -> {};
     private volatile boolean hasQueued;
     private Cluster cluster;
     private ServiceCounters counters;
@@ -110,6 +111,12 @@ public final class PlacementClusteredService implements ClusteredService {
         this.accessView = accessView;
     }
 
+    /** Sets a task that runs once the state is loaded, before the node can join an election. */
+    public PlacementClusteredService onLoaded(final Runnable task) {
+        onLoaded = task;
+        return this;
+    }
+
     @Override
     public void onStart(final Cluster cluster, final Image snapshotImage) {
         this.cluster = cluster;
@@ -159,6 +166,7 @@ public final class PlacementClusteredService implements ClusteredService {
         skips.startAt(cluster.logPosition());
         isStarted = true;
         publishProgress();
+        onLoaded.run();
     }
 
     @Override

@@ -532,17 +532,19 @@ public final class BerthNode implements AutoCloseable {
         private ClusteredService placementService() {
             final FailedEntryFile failedEntry = new FailedEntryFile(configuration.nodeDir());
             return new PlacementClusteredService(
-                    heartFactory,
-                    new PlacementCertifier(configuration.keys()),
-                    configuration.outboxMessages(),
-                    configuration.skips(),
-                    failed -> failedEntry.write(failed, log),
-                    log,
-                    this::keepEpoch,
-                    version::featureLevel,
-                    storage,
-                    sessionLimits,
-                    access().view());
+                            heartFactory,
+                            new PlacementCertifier(configuration.keys()),
+                            configuration.outboxMessages(),
+                            configuration.skips(),
+                            failed -> failedEntry.write(failed, log),
+                            log,
+                            this::keepEpoch,
+                            version::featureLevel,
+                            storage,
+                            sessionLimits,
+                            access().view())
+                    // Otherwise the first two young collections copy the state while calls wait.
+                    .onLoaded(System::gc);
         }
 
         private void keepEpoch(final int epoch) {

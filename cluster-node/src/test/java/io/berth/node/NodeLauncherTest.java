@@ -152,6 +152,9 @@ class NodeLauncherTest {
                     () -> "a leader after the restart: " + second.err(),
                     () -> {},
                     () -> NodeOperations.readStatus(aeronDir).isLeader());
+            assertTrue(
+                    second.out().contains("Pause Full (System.gc())"),
+                    "the state is tenured before the node leads: " + second.out());
             second.terminate();
             assertEquals(NodeLauncher.EXIT_OK, second.awaitExit());
             assertTrue(second.out().contains("berth node 0: stopped"), second.out());
