@@ -75,7 +75,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
     private static final Duration SLICE = Duration.ofMillis(500);
     private static final Duration QUICK_SLICE = Duration.ofMillis(200);
     private static final Duration RUN_IN = Duration.ofMillis(100);
-    private static final Duration WARM_UP = Duration.ofSeconds(10);
+    private static final Duration WARM_UP = Duration.ofSeconds(30);
     private static final Duration QUICK_WARM_UP = Duration.ofSeconds(3);
     private static final List<Integer> PERCENTS = List.of(10, 25, 50);
     private static final List<Integer> QUICK_PERCENTS = List.of(25);
@@ -120,7 +120,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
             description =
                     "Maximum warm-up per system and mode, up to 10m; a third runs at a constant"
                             + " rate. Ends early when four consecutive medians are within 10 %%"
-                            + " and the compilers are quiet (default: 10s; 3s with --quick).")
+                            + " and the compilers are quiet (default: 30s; 3s with --quick).")
     private Duration warmUp;
 
     @Option(
