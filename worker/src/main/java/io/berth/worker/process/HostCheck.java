@@ -161,6 +161,9 @@ final class HostCheck implements AutoCloseable {
 
     private void publish() {
         final String found = directoryFault == null ? launchFault : directoryFault;
+        if (timer.isShutdown()) {
+            return;
+        }
         if (found != null && fault == null) {
             log.accept("not ready: " + found);
         } else if (found == null && fault != null) {
@@ -169,9 +172,14 @@ final class HostCheck implements AutoCloseable {
         fault = found;
     }
 
-    /** Waits for a check that is under way, so that none writes a file afterwards. */
+    /** Stops further checks. One that is under way continues; see {@link #awaitEnd}. */
     @Override
-    public synchronized void close() {
+    public void close() {
         timer.shutdown();
+    }
+
+    /** Waits for the periodic check that was under way when this was closed. */
+    void awaitEnd(final long limitS) throws InterruptedException {
+        timer.awaitTermination(limitS, TimeUnit.SECONDS);
     }
 }

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHost, AutoCloseable {
     private static final int LONG_HEADS = 8;
 
-    /** The longest wait of {@link #close} for a start, whose download may hang. */
+    /** How long {@link #close} waits for each kind of background work. A download may hang. */
     private static final long CLOSE_LIMIT_S = 5;
 
     private final ProcessSettings settings;
@@ -234,7 +234,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return longHeads;
     }
 
-    /** Terminates all sandbox processes, and waits until nothing writes to their directory. */
+    /** Terminates all sandbox processes, and waits for work that writes to their directory. */
     @Override
     public void close() {
         check.close();
@@ -249,6 +249,8 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         }
         pool.shutdown();
         try {
+            check.awaitEnd(CLOSE_LIMIT_S);
+            spares.awaitEnd(CLOSE_LIMIT_S);
             if (writers.writeLock().tryLock(CLOSE_LIMIT_S, TimeUnit.SECONDS)) {
                 writers.writeLock().unlock();
             }

@@ -226,6 +226,17 @@ public final class SparePool implements AutoCloseable {
         review();
     }
 
+    /** Waits until the pool has stopped starting spares. Call it after closing the launcher. */
+    public void awaitEnd(final long limitS) throws InterruptedException {
+        final Thread thread;
+        synchronized (this) {
+            thread = refiller;
+        }
+        if (thread != null) {
+            TimeUnit.SECONDS.timedJoin(thread, limitS);
+        }
+    }
+
     // ---- the refilling thread
 
     private void startRefiller(final Launcher launcher) {
