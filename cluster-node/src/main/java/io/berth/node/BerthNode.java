@@ -543,7 +543,7 @@ public final class BerthNode implements AutoCloseable {
                             storage,
                             sessionLimits,
                             access().view())
-                    // Otherwise the first two young collections copy the state while calls wait.
+                    // Tenure the state now, or two young collections copy it while calls wait.
                     .onLoaded(System::gc);
         }
 

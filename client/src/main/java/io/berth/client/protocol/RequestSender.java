@@ -190,7 +190,7 @@ final class RequestSender {
 
     void want(final long nowNs, final RequestSlot slot, final int what) {
         slot.pending |= what;
-        core.slots.watch(slot); // a free slot may have to release a late placement
+        core.slots.watch(slot); // even a free slot retries the release of a late placement
         flush(nowNs, slot);
     }
 
