@@ -542,10 +542,11 @@
       <field name="chargedDemand" id="10" type="int64" description="sum of the charges of the invocations placed there"/>
     </group>
   </sbe:message>
-  <sbe:message name="InvocationLoads" id="52" sinceVersion="3" description="CPU columns of the invocations that have any">
+  <sbe:message name="InvocationLoads" id="52" sinceVersion="3" description="CPU charges and renewals of the invocations that have any">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the invocation"/>
       <field name="cpuCharge" id="3" type="int32" description="millicores that it adds to the demand on its worker"/>
+      <field name="renewals" id="4" type="uint8" description="how often its booking has been renewed"/>
     </group>
   </sbe:message>
   <sbe:message name="FairShares" id="53" sinceVersion="3" description="What the record of the cluster lacks about the fair shares of tenants">

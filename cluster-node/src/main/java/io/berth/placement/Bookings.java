@@ -34,8 +34,8 @@ public final class Bookings {
     /** How long before its expiry a booking is renewed. Workers report once a second. */
     private static final long RENEWAL_NS = 4_000_000_000L;
 
-    /** A booking with this many runs is left to expire, so that its run number cannot overflow. */
-    private static final int MAX_RENEWED_RUNS = Integer.MAX_VALUE / 2;
+    /** Ends each booking within 10 minutes, as only a new placement repacks shared sandboxes. */
+    private static final int MAX_RENEWALS = 20;
 
     /** Last run number of a booking whose worker was lost. */
     static final long NOT_KNOWN = -1;
@@ -113,6 +113,7 @@ public final class Bookings {
             invocations.set(invocation, InvocationTable.BOOKING, 0);
             invocations.set(invocation, InvocationTable.LAST_RUN, 0);
             invocations.set(invocation, InvocationTable.SPILLED, 0);
+            invocations.set(invocation, InvocationTable.RENEWALS, 0);
             open.setRunning(invocation, false);
             open.grantedChanged(invocation, -1);
         }
@@ -184,28 +185,41 @@ public final class Bookings {
         }
     }
 
-    /**
-     * Renews a booking that is in use, so that no call has to wait for its successor. It expires
-     * instead if a waiting call might use its slot, because recalls search only a few bookings.
-     */
+    /** Renews a booking that is in use, so that no call has to wait for its successor. */
     private void renewIfDue(final int booking, final int function) {
+        final int renewals = invocations.get(booking, InvocationTable.RENEWALS);
+        final long periodNs =
+                durationNs(invocations.get(booking, InvocationTable.TOKEN)) - RENEWAL_NS;
         final long ageNs = state.nowNs() - invocations.get(booking, InvocationTable.GRANTED_AT_NS);
-        if (ageNs < durationNs(invocations.get(booking, InvocationTable.TOKEN)) - RENEWAL_NS
-                || !state.level.isAtLeast(3)) {
-            return;
-        }
-        final int client = invocations.get(booking, InvocationTable.CLIENT);
-        final int tenant = state.functions.get(function, FunctionTable.TENANT);
-        if (!isToEnd(booking)
-                && client != NONE
-                && state.clients.get(client, ClientTable.SESSION_ID) != NO_SESSION
-                && state.tenants.get(tenant, TenantTable.QUEUED) == 0
-                && !core.capacity.isContended()
-                && invocations.get(booking, InvocationTable.LAST_RUN) < MAX_RENEWED_RUNS
-                && core.steps.areLeft()) {
-            invocations.set(booking, InvocationTable.GRANTED_AT_NS, state.nowNs());
+        if (ageNs >= (renewals + 1) * periodNs
+                && renewals < MAX_RENEWALS
+                && state.level.isAtLeast(3)
+                && core.steps.areLeft()
+                && !isToEnd(booking)
+                && hasSession(invocations.get(booking, InvocationTable.CLIENT))
+                && !isExpiryAwaited(function)) {
+            invocations.set(booking, InvocationTable.RENEWALS, renewals + 1);
+            if (!core.provisioned.isExceeded(function)) {
+                invocations.set(booking, InvocationTable.SPILLED, 0);
+            }
             core.invocations.command(booking, WorkerCommands.KEEP);
         }
+    }
+
+    private boolean hasSession(final int client) {
+        return client != NONE && state.clients.get(client, ClientTable.SESSION_ID) != NO_SESSION;
+    }
+
+    /**
+     * Whether something may need the slot or memory of the function's bookings. A waiting call's
+     * search for a recall can miss them, and provisioning and quotas never recall a booking.
+     */
+    private boolean isExpiryAwaited(final int function) {
+        final int tenant = state.functions.get(function, FunctionTable.TENANT);
+        return state.tenants.get(tenant, TenantTable.QUEUED) > 0
+                || core.capacity.isContended()
+                || state.cell.get(CellTable.PROVISION_WAITERS) > 0
+                || core.quotas.isExceeded(function);
     }
 
     /** Records the last started run and counts spill-overs. The grant counted the first run. */

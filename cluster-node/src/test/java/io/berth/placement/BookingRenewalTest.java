@@ -5,6 +5,7 @@ import static io.berth.placement.Cell.MAY_WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.placement.RecordingOutput.Said;
+import io.berth.placement.message.OperatorRequests.SetTenant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -93,9 +94,45 @@ class BookingRenewalTest {
     }
 
     @Test
-    void shouldNotRenewABookingWhoseRunNumberCouldOverflow() {
+    void shouldRenewTwentyTimesAlsoAcrossASnapshot() {
         book();
+        final int before = use(100, 1).size();
+        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
 
-        assertEquals(List.of(), use(30, Integer.MAX_VALUE / 2));
+        assertEquals(20, before + use(500, 1).size());
+    }
+
+    @Test
+    void shouldNotRenewWhileAnotherTenantWaitsForCapacity() {
+        book();
+        final long large = cell.function(largeFunction().settings());
+        use(dueSecond() - 1, 1);
+        client.invoke(1, 1, large, MAY_WAIT);
+
+        assertEquals(List.of(), use(2, 1));
+    }
+
+    @Test
+    void shouldNotRenewWhileAProvisionedSandboxWaitsForCapacity() {
+        book();
+        use(dueSecond() - 1, 1);
+        cell.function(largeFunction().provisioned(1).settings());
+
+        assertEquals(List.of(), use(2, 1));
+    }
+
+    /** Returns a function of another tenant that needs all of the worker's memory. */
+    private static FunctionMaker largeFunction() {
+        return FunctionMaker.of("other", "large").memoryMb(1_024);
+    }
+
+    @Test
+    void shouldNotRenewAboveALoweredMemoryQuota() {
+        book();
+        use(dueSecond() - 1, 1);
+        cell.machine.receive(
+                cell.nowNs, new SetTenant(Cell.ADMIN, 8, "acme", 1_000, 1, 1_000, 64, -1));
+
+        assertEquals(List.of(), use(2, 1));
     }
 }

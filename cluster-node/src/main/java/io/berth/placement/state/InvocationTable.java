@@ -42,7 +42,7 @@ public final class InvocationTable extends RecordTable {
     /** Cluster time of the invocation's arrival. */
     public static final LongColumn QUEUED_AT_NS = ROW.word("queuedAtNs");
 
-    /** Cluster time of the placement, or of a booking's last renewal. */
+    /** Cluster time of the placement. */
     public static final LongColumn GRANTED_AT_NS = ROW.word("grantedAtNs");
 
     public static final LongColumn PAYLOAD_LENGTH = ROW.word("payloadLength");
@@ -141,6 +141,9 @@ public final class InvocationTable extends RecordTable {
 
     /** Millicores that the invocation adds to its worker's demand while it holds a slot. */
     public static final IntColumn CPU_CHARGE = ROW.bits("cpuCharge", 14);
+
+    /** How often the booking has been renewed. */
+    public static final IntColumn RENEWALS = ROW.bits("renewals", 5);
 
     public InvocationTable() {
         super(ROW);

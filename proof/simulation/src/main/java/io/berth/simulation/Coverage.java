@@ -19,6 +19,7 @@ public final class Coverage implements EntryObserver {
     private final Set<Long> granted = new HashSet<>();
     private final Set<Command> recalls = new HashSet<>();
     private final Set<Command> withdrawn = new HashSet<>();
+    private final Set<Long> recalledTokens = new HashSet<>();
     private final Map<LoadEvent, Long> load = new EnumMap<>(LoadEvent.class);
     private long runs;
 
@@ -44,8 +45,17 @@ public final class Coverage implements EntryObserver {
                         granted.add(output.number("token"));
                     }
                 }
-                case "recallBooking" -> recalls.add(commandOf(output));
-                case "keepBooking" -> withdrawn.add(commandOf(output));
+                case "recallBooking" -> {
+                    if (recalls.add(commandOf(output))) {
+                        recalledTokens.add(output.number("token"));
+                    }
+                }
+                case "keepBooking" -> {
+                    // Without a recall, this command is a renewal.
+                    if (recalledTokens.remove(output.number("token"))) {
+                        withdrawn.add(commandOf(output));
+                    }
+                }
                 default -> {}
             }
         }

@@ -412,6 +412,7 @@ abstract class NaiveFleet extends NaiveState {
         invocation.box = box;
         invocation.token = token;
         invocation.grantedAtNs = nowNs;
+        invocation.renewals = 0;
         invocation.booking =
                 invocation.mayBook && box.worker.takesBookings && allowsBookings(box.function)
                         ? Booking.UNHEARD

@@ -480,6 +480,7 @@ final class NaiveRecords {
         Box box;
         long token;
         long grantedAtNs;
+        int renewals;
         boolean revoking;
         Cancelling cancelling = Cancelling.NO;
 

@@ -108,10 +108,10 @@ final class RecallFollower {
         check(
                 cell.level >= 3
                         && booking.isBooking()
-                        && cell.nowNs - booking.grantedAtNs >= EARLIEST_RENEWAL_NS,
+                        && cell.nowNs - booking.grantedAtNs
+                                >= ++booking.renewals * EARLIEST_RENEWAL_NS,
                 "a booking is kept although it is neither recalled nor about to expire",
                 command);
-        booking.grantedAtNs = cell.nowNs;
     }
 
     /** Applies a revoke that is first seen as a retransmission, as its worker was disconnected. */

@@ -124,8 +124,8 @@ final class BookingMutants {
                             "Reopen: reopens a booking that has refused a run",
                             "47, 49",
                             "Bookings",
-                            "if (slot.booking.state == Booking.State.RECALLED) {",
-                            "if (slot.booking.token == token) {",
+                            "if (booking.state == Booking.State.RECALLED) {",
+                            "if (booking.token == token) {",
                             "after it refused",
                             scenario("a refusal between a recall and its withdrawal")),
                     ofClient(
