@@ -33,6 +33,9 @@ final class CpuGate {
     /** Calls at least this long share the CPUs instead of queueing behind each other. */
     private static final long LONG_CALL_NS = 500_000_000L;
 
+    /** Calls shorter than this never wait for CPU: the wait would cost more CPU than the call. */
+    private static final long BRIEF_CALL_NS = 50_000L;
+
     /** Retry interval for a function that waits for CPU; equal to the load report interval. */
     private static final long RETRY_NS = 250_000_000L;
 
@@ -178,6 +181,9 @@ final class CpuGate {
             return false;
         }
         final long soloNs = functions.get(function, FunctionTable.SOLO_RUN_NS);
+        if (soloNs < BRIEF_CALL_NS) {
+            return false;
+        }
         final long sharedNs =
                 soloNs / ONE * core.loads.callSlowdown(function, core.loads.slowdown(worker));
         return sharedNs > functions.get(function, FunctionTable.TIMEOUT_NS) / 4 * 3

@@ -79,6 +79,19 @@ class CpuGateTest {
     }
 
     @Test
+    void shouldHoldNoCallThatIsBrieferThanFiftyMicroseconds() {
+        final long function = fleet.function("f");
+        fleet.measureNs(function, 50_000, 50_000);
+        fleet.call(function, 40, 0);
+        assertEquals(RejectReason.NO_CPU, fleet.cause());
+
+        fleet.measureNs(function, 45_000, 45_000);
+        fleet.finishStarts();
+
+        assertEquals(40, fleet.placed().size());
+    }
+
+    @Test
     void shouldGiveAnotherTenantItsShareOfASaturatedWorker() {
         fleet.call(fleet.computing("f"), 64, 0);
         final long other = fleet.function("other", "g", 30_000, NONE_RESERVED);

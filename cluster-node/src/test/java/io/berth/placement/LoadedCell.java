@@ -86,12 +86,16 @@ final class LoadedCell {
 
     /** Some worker reports what a call of the function's first version needs. */
     void measure(final long function, final long cpuMs, final long runMs) {
+        measureNs(function, cpuMs * MS, runMs * MS);
+    }
+
+    void measureNs(final long function, final long cpuNs, final long runNs) {
         final Cell.Worker worker =
                 hosts.keySet().stream()
                         .filter(any -> hosts.get(any).cores > 0)
                         .findFirst()
                         .orElseThrow();
-        send(worker, load -> load.add(function, 1, cpuMs * MS, runMs * MS));
+        send(worker, load -> load.add(function, 1, cpuNs, runNs));
     }
 
     private void send(final Cell.Worker worker, final Consumer<LoadReport> more) {

@@ -38,6 +38,7 @@ public final class LoadRules {
     static final int START_LOAD = 1_250;
     static final int GRANT_LOAD = 2_000;
     static final int STARVED_CPU = 500;
+    static final long BRIEF_CALL_NS = MS / 20;
     static final long LONG_CALL_NS = 500 * MS;
     static final long MEASURED_NS = 500 * MS;
     static final int GROWTH_DIVISOR = 4;

@@ -89,6 +89,7 @@ final class NaiveGate {
         if (!LoadRules.risksTimeout(sharedNs, function.settings.timeoutNs())
                         && (function.soloNs >= LoadRules.LONG_CALL_NS
                                 || expectedWaitNs(function, queued, slots) >= longestWaitNs(newest))
+                || function.soloNs < LoadRules.BRIEF_CALL_NS
                 || slots == 0) {
             return "condition 3, the call duration and waiting time";
         }
