@@ -1,6 +1,7 @@
 package io.berth.placement;
 
 import io.berth.placement.message.ClientRequests;
+import io.berth.placement.message.DocumentMessages;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorRequests;
 import io.berth.placement.message.VersionMessages;
@@ -67,6 +68,7 @@ public final class Messages {
                         ClientRequests.class,
                         WorkerRequests.class,
                         OperatorRequests.class,
+                        DocumentMessages.class,
                         VersionMessages.class)
                 .flatMap(holder -> Arrays.stream(holder.getClasses()))
                 .filter(type -> name(type).equalsIgnoreCase(name))

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.message.IngressMessage;
+import io.berth.placement.message.LoadReport;
+import io.berth.placement.message.WorkerRequests;
 import io.berth.placement.state.FeatureLevel;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,6 +27,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
@@ -52,6 +56,10 @@ class ReleasedDecisionsTest {
                                             one.getParameterCount() > other.getParameterCount()
                                                     ? one
                                                     : other));
+
+    private static final Pattern MEASUREMENT =
+            Pattern.compile(
+                    "functionId=(-?\\d+), version=(-?\\d+), cpuNs=(-?\\d+), runNs=(-?\\d+)");
 
     private PlacementStateMachine machine;
     private int level;
@@ -118,7 +126,32 @@ class ReleasedDecisionsTest {
                 field.set(result, valueOf(field.getType(), words));
             }
         }
+        if (result instanceof WorkerRequests.WorkerPulse pulse && words.hasNext()) {
+            readLoad(pulse.load(), words);
+        }
         return result;
+    }
+
+    private static void readLoad(final LoadReport load, final Iterator<String> words) {
+        final String cores = words.next();
+        if (cores.equals("null")) {
+            return;
+        }
+        load.cores = Long.parseLong(cores);
+        load.availableCpu = Long.parseLong(words.next());
+        load.idleCpu = Long.parseLong(words.next());
+        load.bookedDemand = Long.parseLong(words.next());
+        load.startDemand = Long.parseLong(words.next());
+        load.speed = Integer.parseInt(words.next());
+        load.isFaulty = Boolean.parseBoolean(words.next());
+        final Matcher function = MEASUREMENT.matcher(words.next());
+        while (function.find()) {
+            load.add(
+                    Long.parseLong(function.group(1)),
+                    Integer.parseInt(function.group(2)),
+                    Long.parseLong(function.group(3)),
+                    Long.parseLong(function.group(4)));
+        }
     }
 
     private String digests() {

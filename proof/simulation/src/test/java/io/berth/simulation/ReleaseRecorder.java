@@ -22,9 +22,9 @@ final class ReleaseRecorder implements Tampering {
     /**
      * The bits of a seed select its features ({@link SimulationSettings#withSeed}). These cover
      * each mix with and without bookings, then shared sandboxes, transfers, versions, and all of
-     * them together with steady callers.
+     * them together with steady callers. Seed 1,792 changes the documents of tenants.
      */
-    private static final long[] SEEDS = {1, 3, 6, 9, 11, 14, 33, 57, 73, 129, 2_281};
+    private static final long[] SEEDS = {1, 3, 6, 9, 11, 14, 33, 57, 73, 129, 1_792, 2_281};
 
     private static final int ENTRIES = 2_000;
     private static final int DIGESTS_EVERY = 200;

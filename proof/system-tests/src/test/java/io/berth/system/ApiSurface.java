@@ -34,7 +34,13 @@ final class ApiSurface {
                     "BookingMode InvocationState KeepAlivePolicy KeyChange KeyRole KeyState PlacementKind"
                             + " PlacementPolicy RejectReason SandboxKind StartCause StopCause WorkerState",
                     "io.berth.wire",
-                    "AccessList CallAttributes Grant KeyOrder PublicKey Qualifier Refusal ResultAttributes Route");
+                    "AccessList CallAttributes Grant Identity KeyOrder PublicKey Qualifier Refusal ResultAttributes Route",
+                    "io.berth.events",
+                    "Broker Counts EventClient EventInfo EventState EventStoreException InvokeConfig Mapping MappingInfo NewEvent"
+                            + " Outcome Page QueueArn QueueInfo RetryPolicy Schedule ScheduleInfo SourceClient StoreInfo StoreLimits"
+                            + " Target UsageClient",
+                    "io.berth.events.usage",
+                    "Usage UsageGap UsageReport UsageRow");
 
     /** These are started by name, and only their main methods are public API. */
     private static final List<String> MAIN_CLASSES =
@@ -42,11 +48,12 @@ final class ApiSurface {
                     "io.berth.node.BerthNode",
                     "io.berth.worker.BerthWorker",
                     "io.berth.front.BerthFrontEnd",
+                    "io.berth.events.member.BerthEventStore",
                     "io.berth.ops.BerthCommand");
 
-    /** Generated codecs are internal, and so is a member whose signature has one. */
-    private static final Pattern CODEC =
-            Pattern.compile("io\\.berth\\.schemas\\.[\\w.]+(En|De)coder");
+    /** Generated codecs and the duty cycle are internal, and so is a member that uses one. */
+    private static final Pattern INTERNAL =
+            Pattern.compile("io\\.berth\\.schemas\\.[\\w.]+(En|De)coder|\\bDutyCycle\\b");
 
     private ApiSurface() {}
 
@@ -74,7 +81,7 @@ final class ApiSurface {
                     .filter(member -> member.contains(" main("))
                     .forEach(members::add);
         }
-        members.removeIf(CODEC.asPredicate());
+        members.removeIf(INTERNAL.asPredicate());
         return members;
     }
 

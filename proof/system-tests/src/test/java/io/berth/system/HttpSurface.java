@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -44,17 +45,22 @@ final class HttpSurface implements AutoCloseable {
                     .version(HttpClient.Version.HTTP_1_1)
                     .proxy(HttpClient.Builder.NO_PROXY)
                     .build();
+
     private final LocalCluster cluster;
+
     private String workerControl;
 
-    HttpSurface() {
+    /** Some responses depend on whether the cluster has an event store. */
+    HttpSurface(final boolean hasEventStore) {
         final FreePorts ports = new FreePorts();
+
         cluster =
                 LocalCluster.create(
                         new LocalClusterContext()
                                 .nodes(1)
                                 .workers(1)
                                 .frontEnds(1)
+                                .eventMembers(hasEventStore ? 1 : 0)
                                 .nodeProperty("berth.http.address", "127.0.0.1:" + ports.next())
                                 .workerProperty("berth.http.address", "127.0.0.1:" + ports.next()));
     }
@@ -64,7 +70,10 @@ final class HttpSurface implements AutoCloseable {
      * traffic or a reservation, and a backup needs a snapshot.
      */
     void start() throws IOException, InterruptedException {
+
         new ClusterStarter(cluster, line -> {}).start();
+        cluster.awaitEventStore(LIMIT);
+
         try (AdminSession operator = AdminSession.connect(cluster.handle())) {
             operator.createFunction(
                     FunctionSettings.defaults("default", "hello")
@@ -82,7 +91,8 @@ final class HttpSurface implements AutoCloseable {
      * Sends a request without a body, in which every placeholder names something that does not
      * exist.
      *
-     * @param route the server, method and path, such as {@code front-end GET /url/{tenant}}.
+     * @param route the server, method and path, such as {@code front-end GET /url/{tenant}}. A
+     *     fourth word is the operation of a JSON API.
      * @return the status and any error type of Lambda's, or {@link #NO_ROUTE}.
      */
     String answerTo(final String route) throws IOException, InterruptedException {
@@ -90,7 +100,10 @@ final class HttpSurface implements AutoCloseable {
         final String path = words[2].replaceAll("\\{\\w+}", "absent");
         final HttpRequest.Builder request =
                 request(words[0], path).method(words[1], HttpRequest.BodyPublishers.noBody());
-        if ("node-control".equals(words[0])) {
+        if (words.length > 3) {
+            request.header("X-Amz-Target", words[3]);
+        }
+        if (List.of("node-control", "events-control").contains(words[0])) {
             request.header("Berth-Key", "none");
         } else if ("worker-control".equals(words[0])) {
             signAsNode(request, path);
@@ -109,7 +122,9 @@ final class HttpSurface implements AutoCloseable {
     /** Returns lines such as {@code worker berth_worker_running gauge}. */
     SortedSet<String> metrics() throws IOException, InterruptedException {
         final SortedSet<String> lines = new TreeSet<>();
-        for (final String server : List.of("node", "worker", "front-end")) {
+        final List<String> servers = new ArrayList<>(List.of("node", "worker", "front-end"));
+        cluster.eventStore().ifPresent(endpoints -> servers.add("events"));
+        for (final String server : servers) {
             send(request(server, "/metrics"))
                     .body()
                     .lines()
@@ -138,6 +153,9 @@ final class HttpSurface implements AutoCloseable {
                     case "worker" -> cluster.worker(0).httpAddress();
                     case "node-control" -> cluster.ingress().substring("0=".length());
                     case "worker-control" -> workerControl;
+                    case "events" -> cluster.eventMembers().get(0).httpAddress();
+                    case "events-control" ->
+                            cluster.eventStore().orElseThrow().substring("0=".length());
                     default -> throw new IllegalArgumentException("no server is called " + server);
                 };
         return HttpRequest.newBuilder(URI.create("http://" + address + path)).timeout(LIMIT);

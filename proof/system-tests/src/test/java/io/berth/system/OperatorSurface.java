@@ -1,5 +1,6 @@
 package io.berth.system;
 
+import io.berth.events.member.EventStoreSettings;
 import io.berth.front.FrontEndSettings;
 import io.berth.node.NodeConfiguration;
 import io.berth.ops.BerthCommand;
@@ -51,7 +52,18 @@ final class OperatorSurface {
         final SortedSet<String> lines = new TreeSet<>();
         // The cluster is never started. It only supplies a valid file for each kind of process.
         try (LocalCluster cluster =
-                LocalCluster.create(new LocalClusterContext().nodes(1).workers(1).frontEnds(1))) {
+                LocalCluster.create(
+                        new LocalClusterContext()
+                                .nodes(1)
+                                .workers(1)
+                                .frontEnds(1)
+                                .eventMembers(1))) {
+            addSettings(
+                    "events",
+                    cluster.eventMembers().get(0),
+                    file -> EventStoreSettings.load(file, line -> {}),
+                    keys,
+                    lines);
             addSettings("node", cluster.node(0), NodeConfiguration::load, keys, lines);
             addSettings("worker", cluster.worker(0), WorkerContext::load, keys, lines);
             addSettings(

@@ -24,15 +24,17 @@ import org.tukaani.xz.XZInputStream;
 
 /**
  * A released version and its fixtures. The fixtures were produced by the release's own code and
- * never change. They are in {@code src/test/resources/released/COMMIT} of three modules:
+ * never change. They are in {@code src/test/resources/released/COMMIT} of these modules:
  *
  * <ul>
  *   <li>{@code sbe-schemas} has the three schemas.
  *   <li>{@code cluster-node} has {@code commands.txt.gz}, the decisions of simulated cells, and
  *       {@code cell.zip}, the log and snapshots of a real one.
- *   <li>This module has the jars of nodes, workers and clients; {@code cluster.zip}, a stopped
- *       local cluster with its code and its keys, which were made for it alone; {@code backup.zip},
- *       a backup of that cluster; and the lists {@code api.txt}, {@code routes.txt}, {@code
+ *   <li>Since 0.3, {@code event-store} has {@code store.txt.gz}, a log with its digests and rows,
+ *       and {@code worker} has {@code usage.cbor}, a report that was not sent.
+ *   <li>This module has the jars of the services and clients; {@code cluster.zip}, a stopped local
+ *       cluster with its code and its keys, which were made for it alone; {@code backup.zip}, a
+ *       backup of that cluster; and the lists {@code api.txt}, {@code routes.txt}, {@code
  *       metrics.txt}, {@code commands.txt} and {@code settings.txt}. Version 0.1 has only the jars
  *       and {@code api.txt}.
  * </ul>
@@ -44,8 +46,9 @@ import org.tukaani.xz.XZInputStream;
  *   <li>Copy the previous {@code routes.txt} into the new folder of this module, and add a line
  *       with the server, method and path of each new route. Add new public types outside {@code
  *       io.berth.client} to {@link ApiSurface}. If the release has new features, let {@code
- *       config/record-release} and the seeds of {@code ReleaseRecorder} use them.
- *   <li>Run {@code config/record-release CLONE COMMIT}, which fills the three folders.
+ *       config/record-release}, {@code StoreRecorder} and the seeds of {@code ReleaseRecorder} use
+ *       them.
+ *   <li>Run {@code config/record-release CLONE COMMIT}, which fills the folders.
  *   <li>Add a line to {@code config/test-resources/releases.csv}. Every test that compares with a
  *       release takes its cases from that file.
  * </ol>
@@ -75,6 +78,11 @@ record Released(String name, String commit, int level) {
 
     static Released ofCommit(final String commit) {
         return all().stream().filter(one -> one.commit.equals(commit)).findFirst().orElseThrow();
+    }
+
+    /** Returns whether the release has an event store, layers and applications. */
+    boolean hasEventStore() {
+        return level >= 3;
     }
 
     /** Has the nodes of a cluster run this release, until {@link ReleasedProcess#update}. */

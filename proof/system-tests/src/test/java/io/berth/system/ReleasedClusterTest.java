@@ -9,12 +9,16 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.protocol.EndReason;
+import io.berth.events.EventClient;
+import io.berth.events.EventState;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.ClusterRestore;
+import io.berth.ops.cluster.EventRestore;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalKeys;
+import io.berth.proof.harness.Harness;
 import io.berth.transport.FreePorts;
 import io.berth.wire.AccessList;
 import io.berth.wire.Route;
@@ -23,7 +27,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +61,7 @@ class ReleasedClusterTest {
 
             // The third deployment is only in the log after the last snapshot.
             assertIsWhole(cluster, release, "third");
+            assertEventsAreKept(cluster, release, "before the backup", "after the backup");
         }
     }
 
@@ -66,11 +74,19 @@ class ReleasedClusterTest {
         try (LocalCluster cluster = unpack(release)) {
             // Only the settings and key files remain, which a backup does not contain.
             IoUtil.delete(cluster.node(0).directory().resolve("data").toFile(), false);
+            cluster.eventMembers()
+                    .forEach(
+                            member ->
+                                    IoUtil.delete(
+                                            member.directory().resolve("data").toFile(), false));
             final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
-            restore.raise(restore.replace(backup), Duration.ZERO);
+            final int epoch = restore.replace(backup);
+            new EventRestore(backup, false, line -> {}).replace(cluster);
+            restore.raise(epoch, Duration.ZERO);
             start(cluster);
 
             assertIsWhole(cluster, release, "second");
+            assertEventsAreKept(cluster, release, "before the backup");
         }
     }
 
@@ -108,7 +124,8 @@ class ReleasedClusterTest {
     }
 
     private static void assertIsWhole(
-            final LocalCluster cluster, final Released release, final String latestWord) {
+            final LocalCluster cluster, final Released release, final String latestWord)
+            throws IOException {
         assertEquals(release.level(), cluster.view(0).featureLevel());
         try (AdminSession operator = AdminSession.connect(cluster.handle())) {
             assertSettingsAreKept(operator);
@@ -128,7 +145,69 @@ class ReleasedClusterTest {
                     EndReason.NOT_ALLOWED,
                     shop.invoke("default/hello", new byte[0]).join().reason());
         }
+        if (release.hasEventStore()) {
+            assertDocumentsAreKept(cluster);
+        }
         assertEquals(0, cluster.view(0).internalErrors());
+    }
+
+    private static void assertDocumentsAreKept(final LocalCluster cluster) throws IOException {
+        assertPage(cluster, "site", "/pages/7", "layer two");
+        assertPage(cluster, "manual", "/page", "layer two");
+
+        final Said rollback =
+                Said.run("apps rollback site --tenant web --dir", cluster.directory());
+
+        assertEquals(0, rollback.code(), rollback::toString);
+        assertPage(cluster, "site", "/pages/7", "layer one");
+    }
+
+    private static void assertPage(
+            final LocalCluster cluster, final String site, final String path, final String text)
+            throws IOException {
+        // A front end may keep a route for a second.
+        final long deadlineNs = System.nanoTime() + Harness.LIMIT.toNanos();
+        String response;
+        do {
+            response = SiteRequests.get(cluster.frontEnds().url(0), site + ".web.localhost", path);
+            assertTrue(response.startsWith("HTTP/1.1 200"), response);
+        } while (!response.contains(text) && System.nanoTime() - deadlineNs < 0);
+        assertTrue(response.contains(text), response);
+    }
+
+    private static void assertEventsAreKept(
+            final LocalCluster cluster, final Released release, final String... payloads) {
+        if (!release.hasEventStore()) {
+            return;
+        }
+        cluster.awaitEventStore(Harness.LIMIT);
+        final EventClient store = new EventClient(cluster.handle(), Harness.LIMIT);
+        assertEquals(
+                Stream.of(payloads).map(text -> '"' + text + '"').toList(),
+                store.list("default", "greeter", EventState.WAITING, "", 10).items().stream()
+                        .map(
+                                event ->
+                                        new String(
+                                                store.payload("default", event.id()).orElseThrow(),
+                                                UTF_8))
+                        .toList());
+        assertEquals("hello", store.configs("default", "greeter").get(0).onFailure());
+        assertEquals(
+                Instant.parse("2199-01-01T00:00:00Z").toEpochMilli(),
+                store.schedule("default", "default", "distant").orElseThrow().nextMs());
+        assertEquals("stream", store.sources().brokers("default").get(0).name());
+        assertEquals(7, store.sources().mappings("default").get(0).mapping().batching().size());
+        final Set<String> metered = new HashSet<>();
+        store.usage().read("default", 0, Long.MAX_VALUE, row -> metered.add(row.function()));
+        assertTrue(metered.containsAll(List.of("hello", "shared", "late")), metered::toString);
+
+        store.pauseStore(false);
+        store.pause("default", "greeter", false);
+
+        Fleet.await(
+                Harness.LIMIT,
+                "the stored events to run",
+                () -> store.status().counts().done() == payloads.length);
     }
 
     private static void assertSettingsAreKept(final AdminSession operator) {
@@ -142,7 +221,7 @@ class ReleasedClusterTest {
                 operator.listFunctions().stream()
                         .map(FunctionInfo::settings)
                         .map(function -> function.tenant() + "/" + function.name())
-                        .filter(name -> !name.contains(":"))
+                        .filter(name -> !name.contains(":") && !name.startsWith("web/"))
                         .sorted()
                         .toList());
         assertEquals(5, operator.describeFunction("shop", "cart").settings().reservedConcurrency());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,16 +21,19 @@ class ReleasedRoutesTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static HttpSurface servers;
+    private static HttpSurface withoutStore;
 
     @BeforeAll
     static void start() throws Exception {
-        servers = new HttpSurface();
+        servers = new HttpSurface(true);
         servers.start();
+        withoutStore = new HttpSurface(false);
+        withoutStore.start();
     }
 
     @AfterAll
     static void stop() {
-        servers.close();
+        CloseHelper.closeAll(servers, withoutStore);
     }
 
     /**
@@ -45,7 +49,8 @@ class ReleasedRoutesTest {
         final List<String> changed = new ArrayList<>();
         for (final String line : released) {
             final String[] routeAndAnswer = line.split(HttpSurface.ARROW);
-            final String answer = servers.answerTo(routeAndAnswer[0]);
+            final String answer =
+                    (release.hasEventStore() ? servers : withoutStore).answerTo(routeAndAnswer[0]);
             if (!answer.equals(routeAndAnswer[1])) {
                 changed.add(line + ", but now " + answer);
             }
@@ -61,6 +66,7 @@ class ReleasedRoutesTest {
                 "node GET /unknown",
                 "worker GET /unknown",
                 "node-control POST /unknown",
+                "events-control POST /unknown",
                 "worker-control POST /unknown"
             })
     void shouldRecogniseARouteThatDoesNotExist(final String route) throws Exception {

@@ -1,6 +1,7 @@
 package io.berth.system;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class SurfaceRecorder {
         Files.write(
                 folder.resolve("settings.txt"),
                 OperatorSurface.settings(documentedKeys(Path.of(args[0]))));
-        try (HttpSurface servers = new HttpSurface()) {
+        try (HttpSurface servers = new HttpSurface(true)) {
             servers.start();
             recordAnswers(servers, folder.resolve("routes.txt"));
             Files.write(folder.resolve("metrics.txt"), servers.metrics());
@@ -59,9 +60,10 @@ final class SurfaceRecorder {
     private static Set<String> documentedKeys(final Path distribution) throws IOException {
         final Set<String> keys = new TreeSet<>();
         for (final String directory : List.of("docs", "conf")) {
-            try (Stream<Path> files = Files.list(distribution.resolve(directory))) {
+            try (Stream<Path> files = Files.walk(distribution.resolve(directory))) {
                 for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                    KEY.matcher(Files.readString(file))
+                    // The manual also has images, and every byte is valid in this character set.
+                    KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
                             .results()
                             .forEach(key -> keys.add(key.group()));
                 }
