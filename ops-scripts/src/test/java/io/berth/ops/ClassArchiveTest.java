@@ -79,12 +79,12 @@ class ClassArchiveTest {
     @Test
     void shouldPutTheJarsOfANewVersionBeforeThoseThatItWasUnpackedOver() throws Exception {
         Files.writeString(lib.resolve("client-0.1.0-SNAPSHOT.jar"), "old");
-        Files.writeString(lib.resolve("client-0.3.0-SNAPSHOT.jar"), "new");
+        Files.writeString(lib.resolve("client-0.4.0-SNAPSHOT.jar"), "new");
         final ProcessBuilder builder = berth("top");
         builder.environment().put("SHOW_JARS", "1");
 
         assertEquals(
-                "client-0.3.0-SNAPSHOT.jar:client-0.1.0-SNAPSHOT.jar:a.jar\n",
+                "client-0.4.0-SNAPSHOT.jar:client-0.1.0-SNAPSHOT.jar:a.jar\n",
                 outputOf(builder).replace(lib.toRealPath() + "/", ""));
     }
 

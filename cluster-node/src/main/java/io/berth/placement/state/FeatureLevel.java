@@ -10,7 +10,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this release supports; new clusters start with it. */
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
 
     private int inForce = FIRST;
 
