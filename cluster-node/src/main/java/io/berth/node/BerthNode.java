@@ -212,6 +212,11 @@ public final class BerthNode implements AutoCloseable {
             return initialiseCell(false);
         }
 
+        /** Sets the feature level that a hosted service's next term and snapshot carry. */
+        public void featureLevel(final int level) {
+            version.featureLevel(level);
+        }
+
         /** Returns whether clients may open sessions, as they do with the placement cluster. */
         boolean hasClients() {
             return hosted == null;

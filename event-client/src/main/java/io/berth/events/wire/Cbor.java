@@ -12,22 +12,26 @@ import io.berth.events.Page;
 import java.io.IOException;
 
 /**
- * Encodes the event store's requests, log entries and rows. A record is a CBOR map of its
- * components, so their names are part of the stored format. No value may be null.
+ * Encodes the event store's requests and responses. A record is a CBOR map of its components, so
+ * their names are part of the protocol. No value may be null, and a component that is added to a
+ * released record needs {@link Since}.
  */
 public final class Cbor {
-    private static final ObjectMapper MAPPER =
-            CBORMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    // An unpaired surrogate in one request must not fail the entry that it shares
-                    // with others.
-                    .enable(CBORGenerator.Feature.LENIENT_UTF_ENCODING)
-                    .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                    .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
-                    .build();
+    private static final ObjectMapper MAPPER = builder().build();
 
     private Cbor() {}
+
+    /** Returns the settings that the protocol and the stored format share. */
+    public static CBORMapper.Builder builder() {
+        return CBORMapper.builder()
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                // An unpaired surrogate in one request must not fail the entry that it shares
+                // with others.
+                .enable(CBORGenerator.Feature.LENIENT_UTF_ENCODING)
+                .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+                .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
+    }
 
     public static byte[] write(final Object value) {
         try {

@@ -49,6 +49,7 @@ final class Leadership implements AutoCloseable {
     private Sweeper sweeper;
     private ProvisionedMeter provisioned;
     private Pollers pollers;
+    private AutoCloseable levelWatch;
     private List<Broker> brokers = List.of();
     private boolean hasNews;
     private boolean isClosed;
@@ -64,6 +65,7 @@ final class Leadership implements AutoCloseable {
             Capacities capacities,
             FunctionCalls calls,
             AgreedClock clock,
+            LevelWatch levels,
             QueueSender queues,
             Consumer<String> log) {}
 
@@ -77,11 +79,17 @@ final class Leadership implements AutoCloseable {
         view = machine.view();
         startMs = view.header().nowMs();
         outside.clock.wallMs(); // starts the comparison with the other members
-        log = new OwnLog(aeron, this::nowMs);
+        log = new OwnLog(aeron, this::nowMs, view.header().level());
         log.append(new Command.TakeOver(restoredAt), outcome -> begin());
     }
 
     private void begin() {
+        // A late entry of the previous leader may have raised the level.
+        log.raiseLevel(view.header().level());
+        levelWatch =
+                outside.levels.start(
+                        view.header().level(),
+                        level -> outside.service.execute(() -> log.raiseLevel(level)));
         dispatcher = new Dispatcher(machine, log, new Calls(), this::nowMs);
         scheduler = new Scheduler(view, log, outside.clock::isKnown, outside.log);
         sweeper = new Sweeper(view, log);
@@ -195,7 +203,7 @@ final class Leadership implements AutoCloseable {
     public void close() {
         isClosed = true;
         machine.onWaiting(target -> {});
-        CloseHelper.quietCloseAll(pollers, log);
+        CloseHelper.quietCloseAll(levelWatch, pollers, log);
         awaited.forEach(outcome -> outcome.completeExceptionally(lost()));
     }
 

@@ -8,7 +8,6 @@ import io.berth.events.Outcome;
 import io.berth.events.dispatch.EventLog;
 import io.berth.events.state.Command;
 import io.berth.events.state.LogEntry;
-import io.berth.events.wire.Cbor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,13 +53,15 @@ final class OwnLog implements EventLog, AutoCloseable {
     private long waitingBytes;
     private long acceptedNs = System.nanoTime() - STREAM_NS;
     private boolean isStream;
+    private int level;
 
     /** The waiting commands that are neither a Begin nor an End. */
     private int urgent;
 
     private record Appended(Command command, Consumer<Outcome> applied) {}
 
-    OwnLog(final Aeron aeron, final LongSupplier clockMs) {
+    OwnLog(final Aeron aeron, final LongSupplier clockMs, final int level) {
+        this.level = level;
         this.clockMs = clockMs;
         connecting =
                 AeronCluster.asyncConnect(
@@ -82,6 +83,15 @@ final class OwnLog implements EventLog, AutoCloseable {
             final long nowNs = System.nanoTime();
             isStream = nowNs - acceptedNs < STREAM_NS;
             acceptedNs = nowNs;
+        }
+    }
+
+    /** Writes all further entries at this feature level, which raises the level of the store. */
+    void raiseLevel(final int wanted) {
+        if (wanted > level) {
+            level = wanted;
+            // An entry needs a command, and this one does nothing.
+            append(new Command.Sweep(0), outcome -> {});
         }
     }
 
@@ -153,13 +163,13 @@ final class OwnLog implements EventLog, AutoCloseable {
         }
         unapplied.add(batch);
         waitingBytes -= BYTES_PER_COMMAND * batch.size() + bytes;
-        return Cbor.write(
-                new LogEntry(
-                        LogEntry.FORMAT,
+        return new LogEntry(
+                        LogEntry.formatOf(level),
                         leadership,
                         clockMs.getAsLong(),
                         System.currentTimeMillis(),
-                        batch.stream().map(Appended::command).toList()));
+                        batch.stream().map(Appended::command).toList())
+                .toBytes();
     }
 
     private boolean offer() {

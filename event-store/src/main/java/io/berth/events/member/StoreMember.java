@@ -80,6 +80,7 @@ final class StoreMember implements GroupMember {
                                                 keys.nodes(), () -> thread.execute(() -> {}), log),
                                         new FunctionCalls(keys, log),
                                         AgreedClock.of(configuration(), log),
+                                        LevelWatch.of(configuration(), keys),
                                         new QueueSender(),
                                         log));
         context.storage().policy(POLICY);

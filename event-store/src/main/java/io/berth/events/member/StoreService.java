@@ -1,5 +1,6 @@
 package io.berth.events.member;
 
+import io.aeron.Counter;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.cluster.client.ClusterException;
@@ -10,6 +11,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.berth.cluster.DigestTrail;
 import io.berth.cluster.Failures;
+import io.berth.cluster.ServiceCounters;
 import io.berth.cluster.SnapshotPublisher;
 import io.berth.control.ControlException;
 import io.berth.events.Outcome;
@@ -17,6 +19,7 @@ import io.berth.events.rocks.StateFiles;
 import io.berth.events.rocks.StoreFailure;
 import io.berth.events.state.EventMachine;
 import io.berth.events.state.LogEntry;
+import io.berth.events.state.StoredFormat;
 import io.berth.events.wire.Cbor;
 import io.berth.node.BerthNode;
 import io.berth.node.HostedService;
@@ -61,6 +64,7 @@ final class StoreService implements HostedService {
     private volatile boolean leads;
     private Cluster cluster;
     private StateFiles files;
+    private Counter level;
     private EventMachine machine;
     private Leadership leadership;
     private long restoredAt;
@@ -149,6 +153,25 @@ final class StoreService implements HostedService {
         } catch (final IOException | RuntimeException failure) {
             throw stop(failure);
         }
+        addCounter(ServiceCounters.Kind.NEWEST_FEATURE_LEVEL).set(StoredFormat.NEWEST_LEVEL);
+        level = addCounter(ServiceCounters.Kind.FEATURE_LEVEL);
+        publishLevel();
+    }
+
+    private Counter addCounter(final ServiceCounters.Kind kind) {
+        return cluster.aeron().addCounter(kind.typeId(), kind.label());
+    }
+
+    /**
+     * Terms and snapshots carry the level, so that an older member refuses them only after it was
+     * raised.
+     */
+    private void publishLevel() {
+        final int current = machine.view().header().level();
+        if (level.getPlain() != current) {
+            level.set(current);
+            context.featureLevel(current);
+        }
     }
 
     @Override
@@ -179,8 +202,9 @@ final class StoreService implements HostedService {
         try {
             final byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
-            final LogEntry entry = Cbor.read(bytes, LogEntry.class);
+            final LogEntry entry = LogEntry.read(bytes);
             final List<Outcome> outcomes = machine.apply(entry);
+            publishLevel();
             trail.onEntry(timestamp, cluster.logPosition(), machine.view().header().digest());
             if (leadership != null && !leadership.onApplied(entry, outcomes)) {
                 resign();

@@ -40,12 +40,7 @@ public final class EventMachine {
 
     /** Returns the outcome of each command, or none if another leadership has taken over. */
     public List<Outcome> apply(final LogEntry entry) {
-        if (entry.format() != LogEntry.FORMAT) {
-            throw new IllegalStateException(
-                    "the entry has format "
-                            + entry.format()
-                            + ", which needs a newer version of Berth");
-        }
+        StoredFormat.requireSupported(entry.level());
         if (!entry.commands().isEmpty() && entry.commands().get(0) instanceof Command.TakeOver) {
             rows.leadership = entry.leadership();
         }
@@ -54,6 +49,7 @@ public final class EventMachine {
         }
         rows.nowMs = Math.max(rows.nowMs, entry.nowMs());
         rows.wallMs = entry.wallMs();
+        rows.level = Math.max(rows.level, entry.level());
         final List<Outcome> outcomes = new ArrayList<>(entry.commands().size());
         for (final Command command : entry.commands()) {
             outcomes.add(command.applyTo(this));

@@ -1,7 +1,6 @@
 package io.berth.events.state;
 
 import io.berth.events.StoreLimits;
-import io.berth.events.wire.Cbor;
 import io.berth.wire.SplitMix;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -26,6 +25,7 @@ final class Rows {
     long restoredAt;
     StoreLimits limits;
     long digest;
+    int level;
     long wallMs;
 
     private final SortedStore store;
@@ -50,10 +50,11 @@ final class Rows {
         restoredAt = header.restoredAt();
         limits = header.limits();
         digest = header.digest();
+        level = StoredFormat.requireSupported(header.level());
     }
 
     Header header() {
-        return new Header(leadership, nowMs, lastNumber, paused, restoredAt, limits, digest);
+        return new Header(leadership, nowMs, lastNumber, paused, restoredAt, limits, digest, level);
     }
 
     /** Returns the row, or null. */
@@ -63,7 +64,9 @@ final class Rows {
             return changed == DELETED ? null : type.cast(changed);
         }
         final byte[] stored = store.get(key);
-        return stored == null || type == byte[].class ? type.cast(stored) : Cbor.read(stored, type);
+        return stored == null || type == byte[].class
+                ? type.cast(stored)
+                : StoredFormat.read(stored, type);
     }
 
     /** Stores a byte array as it is, and anything else as CBOR. */
@@ -110,7 +113,7 @@ final class Rows {
     /** Ends an entry. Checkpoints are taken only between entries, so earlier flushes are safe. */
     void commit() {
         final Map<byte[], byte[]> changes = takeChanges();
-        changes.put(Keys.header(), Cbor.write(header()));
+        changes.put(Keys.header(), StoredFormat.write(header(), level));
         store.write(changes);
     }
 
@@ -125,7 +128,9 @@ final class Rows {
         for (final Map.Entry<byte[], Object> change : pending.entrySet()) {
             final Object row = change.getValue();
             final byte[] value =
-                    row == DELETED ? null : row instanceof byte[] bytes ? bytes : Cbor.write(row);
+                    row == DELETED
+                            ? null
+                            : row instanceof byte[] bytes ? bytes : StoredFormat.write(row, level);
             changes.put(change.getKey(), value);
             digest =
                     SplitMix.mix(

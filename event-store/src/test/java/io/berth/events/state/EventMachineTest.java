@@ -13,7 +13,6 @@ import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.StoreLimits;
 import io.berth.events.Target;
-import io.berth.events.wire.Cbor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +32,9 @@ class EventMachineTest {
 
     private Outcome apply(final Command command) {
         return machine.apply(
-                        Cbor.read(
-                                Cbor.write(
-                                        new LogEntry(
-                                                LogEntry.FORMAT,
-                                                0,
-                                                nowMs,
-                                                nowMs,
-                                                List.of(command))),
-                                LogEntry.class))
+                        LogEntry.read(
+                                new LogEntry(LogEntry.FORMAT, 0, nowMs, nowMs, List.of(command))
+                                        .toBytes()))
                 .get(0);
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.events.wire.Cbor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashSet;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReleasedStoreTest {
     private static final HexFormat HEX = HexFormat.of();
-    private static final int FIRST_LEVEL_WITH_STORE = 3;
 
     static List<String> commits() throws IOException {
         try (InputStream in = ReleasedStoreTest.class.getResourceAsStream("/releases.csv")) {
@@ -31,7 +29,7 @@ class ReleasedStoreTest {
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> line.split(", "))
-                    .filter(words -> Integer.parseInt(words[2]) >= FIRST_LEVEL_WITH_STORE)
+                    .filter(words -> Integer.parseInt(words[2]) >= StoredFormat.FIRST_LEVEL)
                     .map(words -> words[1])
                     .toList();
         }
@@ -69,7 +67,7 @@ class ReleasedStoreTest {
             if (line.startsWith("entry")) {
                 final String bytes = line.split("\t")[1];
                 final LogEntry entry = decode(bytes);
-                assertEquals(bytes, HEX.formatHex(Cbor.write(entry)), entry::toString);
+                assertEquals(bytes, HEX.formatHex(entry.toBytes()), entry::toString);
                 entry.commands().forEach(command -> commands.add(command.getClass()));
             }
         }
@@ -77,7 +75,7 @@ class ReleasedStoreTest {
     }
 
     private static LogEntry decode(final String hex) {
-        return Cbor.read(HEX.parseHex(hex), LogEntry.class);
+        return LogEntry.read(HEX.parseHex(hex));
     }
 
     private static List<String> linesOf(final String commit) throws IOException {

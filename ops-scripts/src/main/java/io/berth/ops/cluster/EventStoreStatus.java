@@ -3,6 +3,7 @@ package io.berth.ops.cluster;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
 import io.berth.events.StoreInfo;
+import io.berth.events.state.StoredFormat;
 import io.berth.ops.events.EventReports;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -34,6 +35,24 @@ final class EventStoreStatus {
         final Map<Integer, String> roles = new LinkedHashMap<>();
         views.forEach(view -> roles.put(view.node(), view.role()));
         report.put("members", roles);
+        // A member of release 0.3 reports no level.
+        final long level =
+                views.stream()
+                        .mapToLong(NodeView::featureLevel)
+                        .reduce(StoredFormat.FIRST_LEVEL, Math::max);
+        if (views.stream().anyMatch(NodeView::isSettled)) {
+            report.put("featureLevel", level);
+        }
+        report.put(
+                "olderMembers",
+                views.stream()
+                        .filter(
+                                view ->
+                                        view.isSettled()
+                                                && view.newestFeatureLevel()
+                                                        < StoredFormat.NEWEST_LEVEL)
+                        .map(NodeView::node)
+                        .toList());
         report.put(
                 "ok", report.containsKey("leader") && views.stream().allMatch(NodeView::running));
         return report;
@@ -47,5 +66,15 @@ final class EventStoreStatus {
                                 members.add(id + " " + role.toString().toLowerCase(Locale.ROOT)));
         out.println("event store: " + report.get("summary"));
         out.println("event store members: " + String.join(", ", members));
+        if (report.get("featureLevel") instanceof Long level && level < StoredFormat.NEWEST_LEVEL) {
+            final List<?> older = (List<?>) report.get("olderMembers");
+            out.println(
+                    "event store feature level "
+                            + level
+                            + "; "
+                            + (older.isEmpty()
+                                    ? "it follows the level of the nodes while all members run"
+                                    : "member " + older.get(0) + " runs an older version"));
+        }
     }
 }

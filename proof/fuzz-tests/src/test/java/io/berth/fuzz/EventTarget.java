@@ -132,9 +132,9 @@ public final class EventTarget {
 
     private static void apply(
             final EventMachine machine, final long nowMs, final List<Command> commands) {
-        final byte[] entry = Cbor.write(new LogEntry(LogEntry.FORMAT, 0, nowMs, WALL_MS, commands));
+        final byte[] entry = new LogEntry(LogEntry.FORMAT, 0, nowMs, WALL_MS, commands).toBytes();
         Findings.check(
-                machine.apply(Cbor.read(entry, LogEntry.class)).size() == commands.size(),
+                machine.apply(LogEntry.read(entry)).size() == commands.size(),
                 "a command has no outcome");
     }
 }

@@ -2,6 +2,8 @@ package io.berth.simulation.events;
 
 import io.berth.events.StoreLimits;
 import io.berth.events.state.Command;
+import io.berth.events.state.LogEntry;
+import io.berth.events.state.StoredFormat;
 import io.berth.simulation.SimulationRandom;
 import io.berth.simulation.VirtualTime;
 import io.berth.simulation.check.CheckFailure;
@@ -81,6 +83,13 @@ public final class EventSimulation {
             check(++steps < MAX_STEPS, "progress", "too many steps", MAX_STEPS);
             time.step();
         }
+    }
+
+    /** The feature level is raised in the middle of the faults. */
+    int entryFormat() {
+        return nowMs() < FAULTS_END_MS / 2
+                ? LogEntry.formatOf(StoredFormat.FIRST_LEVEL)
+                : LogEntry.FORMAT;
     }
 
     long nowMs() {

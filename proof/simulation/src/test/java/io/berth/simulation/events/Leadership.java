@@ -8,7 +8,6 @@ import io.berth.events.dispatch.Sweeper;
 import io.berth.events.state.Command;
 import io.berth.events.state.EventView;
 import io.berth.events.state.LogEntry;
-import io.berth.events.wire.Cbor;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -76,14 +75,14 @@ final class Leadership implements EventLog {
 
     private void flush() {
         final byte[] bytes =
-                Cbor.write(
-                        new LogEntry(
-                                LogEntry.FORMAT,
+                new LogEntry(
+                                world.entryFormat(),
                                 id,
                                 dispatcher == null ? 0 : nowMs(),
                                 world.group.wallMs(member),
-                                batch));
-        final LogEntry entry = Cbor.read(bytes, LogEntry.class);
+                                batch)
+                        .toBytes();
+        final LogEntry entry = LogEntry.read(bytes);
         offered.put(entry, List.copyOf(callbacks));
         batch.clear();
         callbacks.clear();

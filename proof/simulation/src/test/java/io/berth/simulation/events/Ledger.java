@@ -12,7 +12,7 @@ import io.berth.events.state.Event;
 import io.berth.events.state.Keys;
 import io.berth.events.state.LogEntry;
 import io.berth.events.state.MemoryStore;
-import io.berth.events.wire.Cbor;
+import io.berth.events.state.StoredFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -119,7 +119,7 @@ final class Ledger {
     Event compare(final Fact fact, final Object rule, final MemoryStore store) {
         final byte[] bytes = store.get(Keys.event(fact.number));
         world.check(bytes != null, rule, "the row is missing", fact);
-        final Event row = Cbor.read(bytes, Event.class);
+        final Event row = StoredFormat.read(bytes, Event.class);
         world.check(
                 row.state() == fact.state
                         && row.runs() == fact.budget.logged
