@@ -10,7 +10,8 @@ import io.berth.events.dispatch.Functions;
 import io.berth.events.dispatch.Scheduler;
 import io.berth.events.dispatch.Sweeper;
 import io.berth.events.sources.BatchTarget;
-import io.berth.events.sources.Pollers;
+import io.berth.events.sources.PollerJvm;
+import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.sources.QueueSender;
 import io.berth.events.state.Command;
 import io.berth.events.state.Event;
@@ -48,7 +49,7 @@ final class Leadership implements AutoCloseable {
     private Scheduler scheduler;
     private Sweeper sweeper;
     private ProvisionedMeter provisioned;
-    private Pollers pollers;
+    private PollerSupervisor pollers;
     private AutoCloseable levelWatch;
     private List<Broker> brokers = List.of();
     private boolean hasNews;
@@ -67,6 +68,7 @@ final class Leadership implements AutoCloseable {
             AgreedClock clock,
             LevelWatch levels,
             QueueSender queues,
+            PollerJvm pollerJvm,
             Consumer<String> log) {}
 
     Leadership(
@@ -94,7 +96,7 @@ final class Leadership implements AutoCloseable {
         scheduler = new Scheduler(view, log, outside.clock::isKnown, outside.log);
         sweeper = new Sweeper(view, log);
         provisioned = new ProvisionedMeter(outside.capacities::provisioned, log);
-        pollers = new Pollers(new Batches(), outside.log);
+        pollers = new PollerSupervisor(outside.pollerJvm, new Batches(), outside.log);
         updateSources();
         outside.log.accept(
                 "leads the event store" + (view.header().paused() ? ", which is paused" : ""));
@@ -109,7 +111,7 @@ final class Leadership implements AutoCloseable {
         return outside.clock;
     }
 
-    Pollers pollers() {
+    PollerSupervisor pollers() {
         return pollers;
     }
 

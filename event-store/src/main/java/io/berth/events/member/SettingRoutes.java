@@ -18,7 +18,7 @@ import io.berth.events.ScheduleInfo;
 import io.berth.events.StoreLimits;
 import io.berth.events.Target;
 import io.berth.events.dispatch.Scheduler;
-import io.berth.events.sources.Pollers;
+import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
 import io.berth.events.wire.Operation;
 import java.io.IOException;
@@ -108,7 +108,7 @@ final class SettingRoutes {
     private List<Outcome> checkQueue(final String tenant, final String arn) throws IOException {
         final QueueArn queue = Mapping.Source.ofQueue(arn).queue();
         if (Broker.ofQueue(routes.look(leader -> leader.view.brokers()), tenant, queue).isEmpty()) {
-            throw new IllegalArgumentException(Pollers.noBroker(tenant, arn));
+            throw new IllegalArgumentException(PollerSupervisor.noBroker(tenant, arn));
         }
         return List.of(Outcome.OK);
     }

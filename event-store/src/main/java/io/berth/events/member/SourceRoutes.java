@@ -8,7 +8,7 @@ import io.berth.control.ControlRequest;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.Outcome;
-import io.berth.events.sources.Pollers;
+import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
 import io.berth.events.wire.Operation;
 import java.io.IOException;
@@ -101,7 +101,7 @@ final class SourceRoutes {
                         .orElseThrow(
                                 () ->
                                         new IllegalArgumentException(
-                                                Pollers.noBroker(
+                                                PollerSupervisor.noBroker(
                                                         mapping.target().tenant(),
                                                         source.address())));
         if (source.kind() == Broker.Kind.SQS && routes.queues().isMissing(broker, source.queue())) {

@@ -2,6 +2,7 @@ package io.berth.events.member;
 
 import io.berth.cluster.StoragePolicy;
 import io.berth.events.rocks.RocksStore;
+import io.berth.events.sources.PollerJvm;
 import io.berth.events.sources.QueueSender;
 import io.berth.metrics.Samples;
 import io.berth.node.BerthNode;
@@ -82,6 +83,7 @@ final class StoreMember implements GroupMember {
                                         AgreedClock.of(configuration(), log),
                                         LevelWatch.of(configuration(), keys),
                                         new QueueSender(),
+                                        PollerJvm.of(configuration().nodeDir()),
                                         log));
         context.storage().policy(POLICY);
         context.host(service, keys.access());

@@ -7,11 +7,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.berth.events.Mapping;
 import io.berth.events.NewEvent;
 import io.berth.events.state.Command;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -59,8 +62,11 @@ final class KafkaPartition {
     private final Deque<Held> held = new ArrayDeque<>();
     private long bytes;
 
-    /** A record with its JSON. {@code readMs} is on the poller's clock. */
-    record Held(long offset, long timestamp, long readMs, byte[] json) {}
+    /**
+     * A record with its JSON. {@code readMs} is on the poller's clock. The JSON of an oversized
+     * record has only its position.
+     */
+    record Held(long offset, long timestamp, long readMs, byte[] json, boolean isOversized) {}
 
     KafkaPartition(final TopicPartition id, final Mapping mapping, final HeldBytes heldBytes) {
         this.id = id;
@@ -68,27 +74,48 @@ final class KafkaPartition {
         this.heldBytes = heldBytes;
     }
 
-    void add(final ConsumerRecord<byte[], byte[]> record) {
+    void add(final ConsumerRecord<ByteBuffer, ByteBuffer> record) {
+        // Base64 takes four bytes for three.
+        final boolean isOversized =
+                KafkaPollBudget.bytesOf(record.headers())
+                                + 4L
+                                        * (record.serializedKeySize()
+                                                + record.serializedValueSize())
+                                        / 3
+                        > Poller.MAX_RECORD_BYTES;
+        final byte[] text =
+                (isOversized ? positionOf(record.offset(), record.timestamp()) : jsonOf(record))
+                        .toString()
+                        .getBytes(UTF_8);
+        held.add(new Held(record.offset(), record.timestamp(), Poller.nowMs(), text, isOversized));
+        count(text.length);
+    }
+
+    private ObjectNode jsonOf(final ConsumerRecord<ByteBuffer, ByteBuffer> record) {
         final ObjectNode json =
                 positionOf(record.offset(), record.timestamp())
                         .put("timestampType", record.timestampType().name());
         if (record.key() != null) {
-            json.put("key", record.key());
+            json.put("key", bytesOf(record.key()));
         }
         if (record.value() != null) {
-            json.put("value", record.value());
+            json.put("value", bytesOf(record.value()));
         }
         final ArrayNode headers = json.putArray("headers");
         for (final Header header : record.headers()) {
             // Lambda gives a header's bytes as a list of signed numbers.
-            final ArrayNode values = headers.addObject().putArray(header.key());
-            for (final byte value : Objects.requireNonNullElse(header.value(), new byte[0])) {
-                values.add(value);
-            }
+            final byte[] value = Objects.requireNonNullElse(header.value(), new byte[0]);
+            headers.addObject()
+                    .putRawValue(
+                            header.key(), new RawValue(Arrays.toString(value).replace(" ", "")));
         }
-        final byte[] text = json.toString().getBytes(UTF_8);
-        held.add(new Held(record.offset(), record.timestamp(), Poller.nowMs(), text));
-        count(text.length);
+        return json;
+    }
+
+    private static byte[] bytesOf(final ByteBuffer buffer) {
+        final byte[] copy = new byte[buffer.remaining()];
+        buffer.duplicate().get(copy);
+        return copy;
     }
 
     private ObjectNode positionOf(final long offset, final long timestamp) {
@@ -130,7 +157,7 @@ final class KafkaPartition {
         final List<Held> batch = new ArrayList<>();
         long size = 0;
         for (final Held record : held) {
-            size += record.json.length + 1;
+            size += record.isOversized ? Poller.MAX_RECORD_BYTES : record.json.length + 1;
             if (batch.size() == most || !batch.isEmpty() && size > Poller.MAX_EVENT_BYTES) {
                 break;
             }
@@ -190,7 +217,8 @@ final class KafkaPartition {
                                 0,
                                 positionOf(record.offset, record.timestamp)
                                         .toString()
-                                        .getBytes(UTF_8));
+                                        .getBytes(UTF_8),
+                                true);
         return new Command.KeepFailed(
                 NewEvent.idOf(
                         "record "

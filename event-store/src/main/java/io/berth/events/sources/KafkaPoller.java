@@ -6,12 +6,12 @@ import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.state.RunResult;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,7 +32,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Polls a topic on one thread. It assigns itself all partitions and uses the group only for
@@ -55,7 +54,8 @@ final class KafkaPoller extends Poller {
     /** What is left to do on this thread for each call that has ended. */
     private final BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
 
-    private KafkaConsumer<byte[], byte[]> consumer;
+    private final KafkaPollBudget budget = new KafkaPollBudget();
+    private KafkaConsumer<ByteBuffer, ByteBuffer> consumer;
     private int running;
     private long renewAtMs;
 
@@ -73,7 +73,7 @@ final class KafkaPoller extends Poller {
                 : String.valueOf(failure.getMessage());
     }
 
-    private KafkaConsumer<byte[], byte[]> connect() {
+    private KafkaConsumer<ByteBuffer, ByteBuffer> connect() {
         final Map<String, Object> settings =
                 new HashMap<>(
                         Map.of(
@@ -102,15 +102,13 @@ final class KafkaPoller extends Poller {
                         "earliest",
                         ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                         false));
-        if (!broker.secrets()
-                .getOrDefault("security.protocol", "")
-                .toUpperCase(Locale.ROOT)
-                .contains("SSL")) {
-            List.of(broker.address().split(",")).forEach(KafkaPort::check);
+        if (memory.wasExceeded()) {
+            // The budget does not see records that have only headers.
+            settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 1);
         }
+        KafkaPort.checkAll(broker);
         try {
-            return new KafkaConsumer<>(
-                    settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+            return new KafkaConsumer<>(settings, budget, budget);
         } catch (final KafkaException invalid) {
             // The library's message may quote a password.
             throw new KafkaException(
@@ -216,9 +214,10 @@ final class KafkaPoller extends Poller {
         consumer.pause(isPaused.get(true));
         consumer.resume(isPaused.get(false));
         final boolean isIdle = partitions.values().stream().allMatch(KafkaPartition::isEmpty);
+        budget.renew();
         // The end of a call cannot interrupt a poll, so the thread waits for that instead.
-        final ConsumerRecords<byte[], byte[]> records =
-                consumer.poll(Duration.ofMillis(isIdle ? IDLE_POLL_MS : 0));
+        final ConsumerRecords<ByteBuffer, ByteBuffer> records =
+                memory.read(() -> consumer.poll(Duration.ofMillis(isIdle ? IDLE_POLL_MS : 0)));
         records.forEach(
                 record ->
                         partitions
@@ -293,7 +292,9 @@ final class KafkaPoller extends Poller {
             await(
                     partition,
                     batch,
-                    shared.target.run(mapping.target(), partition.eventOf(batch)),
+                    batch.get(0).isOversized()
+                            ? tooLarge()
+                            : shared.target.run(mapping.target(), partition.eventOf(batch)),
                     result -> onCall(partition, batch, result));
         } else {
             giveUp(partition, tooOld, "EventAgeExceeded", "");

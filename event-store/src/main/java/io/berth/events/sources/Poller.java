@@ -6,7 +6,6 @@ import io.berth.config.BackgroundThread;
 import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
-import io.berth.events.MappingInfo;
 import io.berth.events.state.RunResult;
 import io.berth.front.http.Throttle;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +20,12 @@ abstract class Poller {
     /** The largest event, which is Lambda's limit, less the text around the records. */
     static final int MAX_EVENT_BYTES = 6_000_000 - 4_096;
 
+    /**
+     * The highest payload limit that a cluster can have. A larger record is neither converted nor
+     * sent.
+     */
+    static final int MAX_RECORD_BYTES = 64 << 20;
+
     private static final int MAX_PROBLEM = 300;
     private static final long FIRST_PAUSE_MS = 200;
     private static final long LONGEST_PAUSE_MS = 30_000;
@@ -30,6 +35,7 @@ abstract class Poller {
     final Broker broker;
     final Pollers.Shared shared;
     final HeldBytes heldBytes;
+    final ReadMemory memory = new ReadMemory();
 
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -80,6 +86,10 @@ abstract class Poller {
                     failures = brokerProblem.isEmpty() ? 1 : failures + 1;
                     onBrokerFailure(failure);
                     pause(Math.min(LONGEST_RECONNECT_MS, backoffMs(failures)));
+                } catch (final Error failure) {
+                    // The client is discarded with all that it has read.
+                    onClientError(failure);
+                    pause(LONGEST_RECONNECT_MS);
                 }
             }
         } finally {
@@ -95,15 +105,29 @@ abstract class Poller {
 
     final void onBrokerFailure(final RuntimeException failure) {
         brokerProblem = oneLine("Broker " + broker.name() + ": " + explain(failure));
-        if (!isStopped() && warnings.admits(failure.getClass().getName())) {
-            shared.log.accept(
-                    "warning: mapping "
-                            + mapping.id()
-                            + " of tenant "
-                            + mapping.target().tenant()
-                            + ": "
-                            + brokerProblem);
+        warn(failure, brokerProblem);
+    }
+
+    final void onClientError(final Error failure) {
+        if (!(failure instanceof VirtualMachineError)) {
+            brokerProblem = oneLine("The client of its broker has failed: " + failure);
+            warn(failure, brokerProblem);
+        } else {
+            memory.onExceeded();
+            warn(failure, ReadMemory.PROBLEM);
         }
+    }
+
+    private void warn(final Throwable failure, final String problem) {
+        if (!isStopped() && warnings.admits(failure.getClass().getName())) {
+            shared.log.accept("warning: " + MappingKey.of(mapping) + ": " + problem);
+        }
+    }
+
+    /** Returns the result of a call with a record above {@link #MAX_RECORD_BYTES}. */
+    static CompletableFuture<RunResult> tooLarge() {
+        return CompletableFuture.completedFuture(
+                RunResult.of(RunResult.Kind.TOO_LARGE, "a record exceeds the payload limit"));
     }
 
     final void onBrokerResponse() {
@@ -139,6 +163,7 @@ abstract class Poller {
         processed.addAndGet(succeeded);
         failed.addAndGet(unsuccessful);
         functionProblem = oneLine(problem);
+        memory.onBatch();
     }
 
     /** Returns why a call has not handled its whole batch. */
@@ -229,21 +254,32 @@ abstract class Poller {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    final MappingInfo describe(final Mapping stored, final String obstacle) {
+    final boolean hasEnded() {
+        return ended.isDone();
+    }
+
+    final PollerMessage.Progress progress() {
+        memory.check();
         final String memoryProblem =
                 heldBytes.hasRoom()
                         ? ""
                         : "It reads no more until the records in memory, its own or those of other mappings, are handled.";
         final String own =
-                Stream.of(brokerProblem, settleProblem, functionProblem, memoryProblem)
+                Stream.of(
+                                memory.problem(),
+                                brokerProblem,
+                                settleProblem,
+                                functionProblem,
+                                memoryProblem)
                         .filter(problem -> !problem.isEmpty())
                         .findFirst()
                         .orElse("");
-        return new MappingInfo(
-                stored,
-                !ended.isDone(),
-                isStopped() ? obstacle : own,
+        return new PollerMessage.Progress(
+                MappingKey.of(mapping),
+                !hasEnded(),
+                isStopped() ? "" : own,
                 processed.get(),
-                failed.get());
+                failed.get(),
+                memory.wasExceeded());
     }
 }

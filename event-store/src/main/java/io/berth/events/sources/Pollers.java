@@ -2,34 +2,35 @@ package io.berth.events.sources;
 
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
-import io.berth.events.MappingInfo;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Keeps one poller running for each enabled mapping, while a member leads. Its methods never block,
- * and one thread calls them.
+ * Keeps one poller running for each enabled mapping of a poller process. No method blocks.
+ * Thread-safe.
  */
-public final class Pollers implements AutoCloseable {
+final class Pollers {
+    /** Longer than any call, so that only a poller that its broker holds up is cut off. */
+    private static final long LAST_BATCH_MS = TimeUnit.MINUTES.toMillis(17);
+
     private final Shared shared;
-    private final Map<Key, Poller> pollers = new HashMap<>();
-    private final Map<Key, String> obstacles = new HashMap<>();
+    private final Map<MappingKey, Poller> pollers = new HashMap<>();
 
-    /** An ID is unique only within its tenant. */
-    private record Key(String tenant, UUID id) {
-        static Key of(final Mapping mapping) {
-            return new Key(mapping.target().tenant(), mapping.id());
-        }
-    }
+    /** The pollers of removed mappings, whose last batches may still run. */
+    private final List<Poller> removed = new ArrayList<>();
 
-    /** What all pollers of a leadership share. Thread-safe. */
+    private PollerMessage.Assign assigned;
+    private long assignedMs;
+
+    /** What all pollers of a process share. Thread-safe. */
     static final class Shared {
 
         /** The threads of SQS pollers beyond the first of each. */
@@ -52,45 +53,27 @@ public final class Pollers implements AutoCloseable {
         }
     }
 
-    public Pollers(final BatchTarget target, final Consumer<String> log) {
+    Pollers(final BatchTarget target, final Consumer<String> log) {
         shared = new Shared(target, log);
     }
 
-    /**
-     * Returns the message for a queue or Kafka cluster that no operator has named for the tenant.
-     */
-    public static String noBroker(final String tenant, final String address) {
-        return "Tenant %s has no broker for %s. An operator can name one with 'berth brokers add'."
-                .formatted(tenant, address);
-    }
-
-    /** Starts, replaces and stops pollers to match the state. */
-    public void update(
-            final List<Mapping> mappings,
-            final List<Broker> brokers,
-            final boolean isPaused,
-            final int sharePercent) {
-        shared.sharePercent = sharePercent;
-        obstacles.clear();
-        final Set<Key> deleted = new HashSet<>(pollers.keySet());
-        for (final Mapping mapping : mappings) {
-            deleted.remove(Key.of(mapping));
-            final Broker broker = Broker.ofMapping(brokers, mapping).orElse(null);
-            if (mapping.enabled() && (broker == null || isPaused)) {
-                obstacles.put(
-                        Key.of(mapping),
-                        broker == null
-                                ? noBroker(mapping.target().tenant(), mapping.source().address())
-                                : "The event store is paused until 'berth events resume --all'.");
-            }
-            update(mapping, mapping.enabled() && !isPaused ? broker : null);
+    /** Starts, replaces and stops pollers to match the assignment. */
+    synchronized void update(final PollerMessage.Assign wanted) {
+        assigned = wanted;
+        assignedMs = Poller.nowMs();
+        shared.sharePercent = wanted.sharePercent();
+        final Set<MappingKey> absent = new HashSet<>(pollers.keySet());
+        for (final Mapping mapping : wanted.mappings()) {
+            absent.remove(MappingKey.of(mapping));
+            update(mapping, wanted.brokerOf(mapping).orElse(null));
         }
-        deleted.forEach(key -> pollers.remove(key).abandon());
+        absent.forEach(key -> removed.add(pollers.remove(key)));
+        removed.forEach(Poller::abandon);
     }
 
     /** A null broker stops the mapping. */
     private void update(final Mapping mapping, final Broker broker) {
-        final Poller old = pollers.get(Key.of(mapping));
+        final Poller old = pollers.get(MappingKey.of(mapping));
         if (old != null && old.serves(mapping, broker)) {
             return;
         }
@@ -102,21 +85,22 @@ public final class Pollers implements AutoCloseable {
                     broker.kind() == Broker.Kind.SQS
                             ? new SqsPoller(mapping, broker, shared)
                             : new KafkaPoller(mapping, broker, shared);
-            pollers.put(Key.of(mapping), poller);
+            pollers.put(MappingKey.of(mapping), poller);
             poller.startAfter(old);
         }
     }
 
-    public MappingInfo describe(final Mapping mapping) {
-        final Poller poller = pollers.get(Key.of(mapping));
-        final String obstacle = obstacles.getOrDefault(Key.of(mapping), "");
-        return poller == null
-                ? new MappingInfo(mapping, false, obstacle, 0, 0)
-                : poller.describe(mapping, obstacle);
+    synchronized PollerMessage.Status status() {
+        return new PollerMessage.Status(
+                assigned == null ? 0 : assigned.revision(),
+                pollers.values().stream().map(Poller::progress).toList());
     }
 
-    @Override
-    public void close() {
-        pollers.values().forEach(Poller::abandon);
+    /** Returns whether all mappings were removed and their last batches have ended. */
+    synchronized boolean haveEnded() {
+        removed.removeIf(Poller::hasEnded);
+        return assigned != null
+                && assigned.mappings().isEmpty()
+                && (removed.isEmpty() || Poller.nowMs() - assignedMs > LAST_BATCH_MS);
     }
 }

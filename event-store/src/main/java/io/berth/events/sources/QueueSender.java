@@ -44,7 +44,7 @@ public final class QueueSender implements AutoCloseable {
             return CompletableFuture.completedFuture(
                     RunResult.of(
                             RunResult.Kind.NOT_RUN,
-                            Pollers.noBroker(tenant, "queue " + queue.name())));
+                            PollerSupervisor.noBroker(tenant, "queue " + queue.name())));
         }
         return CompletableFuture.completedFuture(broker.get())
                 .thenApplyAsync(

@@ -47,6 +47,7 @@ public final class SqsClients {
                 .overrideConfiguration(
                         settings ->
                                 settings.retryStrategy(AwsRetryStrategy.doNotRetry())
+                                        .addExecutionInterceptor(new SqsResponseLimit())
                                         .defaultProfileFile(ProfileFile.aggregator().build()))
                 .build();
     }
@@ -91,6 +92,9 @@ public final class SqsClients {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
+        }
+        if (cause instanceof SqsResponseLimit.Exceeded) {
+            return cause.getMessage();
         }
         return cause instanceof SocketTimeoutException
                 ? "It does not respond in time."

@@ -56,6 +56,14 @@ final class SqsPoller extends Poller {
     void poll() {
         try (SqsClient client = SqsClients.of(broker)) {
             final SqsBatch.Queue queue = SqsBatch.Queue.of(client, mapping.source().queue());
+            // Without the function's limits, the first batch would run alone for however long it
+            // takes.
+            final long endMs = nowMs() + TimeUnit.SECONDS.toMillis(WAIT_S);
+            while (shared.target.capacity(mapping.target()) == null
+                    && nowMs() < endMs
+                    && !isStopped()) {
+                pause(SHORT_POLL_MS);
+            }
             try {
                 while (!isStopped()) {
                     handleBatch(queue);
@@ -89,6 +97,8 @@ final class SqsPoller extends Poller {
             }
         } catch (final RuntimeException failure) {
             onBrokerFailure(failure);
+        } catch (final Error failure) {
+            onClientError(failure);
         } finally {
             synchronized (this) {
                 threads--;
@@ -142,7 +152,7 @@ final class SqsPoller extends Poller {
             if (!heldBytes.hasRoom()) {
                 pause(SHORT_POLL_MS);
             } else if (!isStopped()) {
-                batch.receive(mapping.batching().size(), WAIT_S);
+                memory.read(() -> batch.receive(mapping.batching().size(), WAIT_S));
                 onBrokerResponse();
                 fill(batch);
             }
@@ -165,7 +175,8 @@ final class SqsPoller extends Poller {
                 && heldBytes.hasRoom()
                 && !isStopped()) {
             final long waitMs = Math.min(endMs - nowMs(), batch.keepInvisible());
-            if (batch.receive(size - batch.size(), (int) Math.min(WAIT_S, waitMs / 1_000)) == 0
+            final int waitS = (int) Math.min(WAIT_S, waitMs / 1_000);
+            if (memory.read(() -> batch.receive(size - batch.size(), waitS)) == 0
                     && waitMs < 1_000) {
                 pause(Math.min(waitMs, SHORT_POLL_MS));
             }

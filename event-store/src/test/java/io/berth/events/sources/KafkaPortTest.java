@@ -1,21 +1,41 @@
 package io.berth.events.sources;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.events.Broker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import javax.net.ServerSocketFactory;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KafkaPortTest {
     private static void checkServerThatResponds(final String hex) throws IOException {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        check(ServerSocketFactory.getDefault(), hex, Map.of());
+    }
+
+    private static void check(
+            final ServerSocketFactory sockets,
+            final String hex,
+            final Map<String, String> properties)
+            throws IOException {
+        try (ServerSocket server =
+                sockets.createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             new Thread(
                             () -> {
                                 try (Socket socket = server.accept()) {
@@ -26,8 +46,56 @@ class KafkaPortTest {
                                 }
                             })
                     .start();
-            KafkaPort.check("127.0.0.1:" + server.getLocalPort());
+            KafkaPort.checkAll(
+                    new Broker(
+                            "k",
+                            Broker.Kind.KAFKA,
+                            "127.0.0.1:" + server.getLocalPort(),
+                            "",
+                            List.of("shop"),
+                            properties));
         }
+    }
+
+    @Test
+    void shouldRefuseHttpInsideTls(@TempDir final Path directory) throws Exception {
+        final Path file = directory.resolve("server.p12");
+        final String password = "password";
+        assertEquals(
+                0,
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "keytool")
+                                        .toString(),
+                                "-genkeypair",
+                                "-keyalg",
+                                "EC",
+                                "-dname",
+                                "CN=test",
+                                "-storepass",
+                                password,
+                                "-keystore",
+                                file.toString())
+                        .start()
+                        .waitFor());
+        final KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(
+                KeyStore.getInstance(file.toFile(), password.toCharArray()),
+                password.toCharArray());
+        final SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        final Map<String, String> properties =
+                Map.of(
+                        "security.protocol",
+                        "SSL",
+                        "ssl.truststore.location",
+                        file.toString(),
+                        "ssl.truststore.password",
+                        password);
+
+        assertDoesNotThrow(() -> check(tls.getServerSocketFactory(), "000001a4", properties));
+        assertThrows(
+                KafkaException.class,
+                () -> check(tls.getServerSocketFactory(), "48545450", properties));
     }
 
     @ParameterizedTest

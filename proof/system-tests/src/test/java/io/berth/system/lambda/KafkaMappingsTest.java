@@ -3,18 +3,25 @@ package io.berth.system.lambda;
 import static io.berth.system.lambda.SourceCell.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
+import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -22,6 +29,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +37,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mappings on a real Kafka. */
 @Tag("long")
@@ -208,5 +218,121 @@ class KafkaMappingsTest {
         assertEquals(List.of("1", "2", "2"), offsets("outage"));
         cluster.awaitState(mapping, "\"LastProcessingResult\":\"OK\"");
         assertFalse(cluster.berth("brokers list --json").contains(BrokerProcess.PASSWORD));
+    }
+
+    private static KafkaProducer<byte[], byte[]> compressingProducer(final String codec) {
+        final Map<String, Object> settings =
+                new HashMap<>(BrokerProcess.login(BrokerProcess.PASSWORD));
+        settings.putAll(
+                Map.of(
+                        "bootstrap.servers",
+                        broker.address(),
+                        "compression.type",
+                        codec,
+                        "max.request.size",
+                        256 << 20,
+                        "buffer.memory",
+                        256 << 20,
+                        "batch.size",
+                        900_000));
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
+    void shouldDeliverEachCompressedRecordOnceAcrossFullPolls(final String codec) throws Exception {
+        create(codec, 2);
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer(codec)) {
+            for (int i = 0; i < 40; i++) {
+                out.send(
+                        new ProducerRecord<>(
+                                codec, i % 2, new byte[] {(byte) i}, new byte[150_000]));
+            }
+        }
+        map(codec, "TRIM_HORIZON", "");
+
+        awaitCommitted(codec, 40);
+        final List<JsonNode> events = cluster.events(codec);
+        assertEquals(
+                IntStream.range(0, 40).boxed().toList(),
+                events.stream()
+                        .flatMap(event -> event.findValuesAsText("key").stream())
+                        .map(key -> (int) Base64.getDecoder().decode(key)[0])
+                        .sorted()
+                        .toList());
+        assertEquals(
+                Set.of(200_000),
+                events.stream()
+                        .flatMap(event -> event.findValuesAsText("value").stream())
+                        .map(String::length)
+                        .collect(Collectors.toSet()));
+    }
+
+    @Test
+    void shouldReadOnlyAFewRecordsOfATopicThatUncompressesToMoreThanTheHeap() throws Exception {
+        create("dense", 1, "wait");
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer("zstd")) {
+            for (int i = 0; i < 1_000; i++) {
+                out.send(new ProducerRecord<>("dense", new byte[900_000]));
+            }
+        }
+        final String mapping = map("dense", "TRIM_HORIZON", ",'BatchSize':2");
+
+        cluster.awaitEvents("dense", 1);
+        assertEquals(List.of("0 1"), offsets("dense"));
+        assertFalse(
+                Files.readString(member().logFile())
+                        .contains(mapping.substring(mapping.lastIndexOf('/') + 1)),
+                "the mapping caused a warning");
+        assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
+        Files.createFile(cluster.file("dense", "go"));
+    }
+
+    @Test
+    void shouldGiveUpOnlyTheRecordThatNoEventCanHold() throws Exception {
+        create("oversized", 1);
+        send("oversized", 0, 1);
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer("zstd")) {
+            out.send(new ProducerRecord<>("oversized", new byte[150 << 20])).get();
+        }
+        send("oversized", 0, 1);
+        map("oversized", "TRIM_HORIZON", ",'MaximumRetryAttempts':0");
+
+        awaitCommitted("oversized", 3);
+        assertEquals(List.of("0", "2"), offsets("oversized"));
+        assertEquals(
+                List.of("a record exceeds the payload limit"),
+                cluster.store.list(TENANT, "oversized", EventState.FAILED, "", 10).items().stream()
+                        .map(EventInfo::error)
+                        .toList());
+    }
+
+    @Test
+    void shouldFailOnlyTheMappingWhoseRecordExceedsTheHeap() throws Exception {
+        create("huge", 1);
+        create("neighbour", 1);
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer("zstd")) {
+            out.send(
+                            new ProducerRecord<>(
+                                    "huge",
+                                    0,
+                                    new byte[0],
+                                    new byte[0],
+                                    Collections.nCopies(
+                                            12_000_000, new RecordHeader("", new byte[0]))))
+                    .get();
+        }
+        map("neighbour", "TRIM_HORIZON", "");
+        final String mapping = map("huge", "TRIM_HORIZON", "");
+
+        cluster.awaitState(mapping, "PROBLEM: It exceeded its memory");
+        send("neighbour", 0, 1);
+        awaitCommitted("neighbour", 1);
+        assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
+        assertTrue(member().isRunning());
+    }
+
+    private static LocalProcess member() {
+        return cluster.cell.cluster().eventMembers().get(0);
     }
 }

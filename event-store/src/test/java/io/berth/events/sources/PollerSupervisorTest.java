@@ -1,0 +1,146 @@
+package io.berth.events.sources;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.control.FunctionCapacity;
+import io.berth.events.Broker;
+import io.berth.events.Mapping;
+import io.berth.events.Outcome;
+import io.berth.events.Target;
+import io.berth.events.state.Command;
+import io.berth.events.state.RunResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs real poller processes, with a small heap. */
+@Tag("long")
+@Tag("concurrent")
+class PollerSupervisorTest implements BatchTarget {
+    private static final Mapping HEALTHY = mapping("healthy");
+
+    @TempDir private Path directory;
+    private final List<String> log = new CopyOnWriteArrayList<>();
+    private final AtomicLong calls = new AtomicLong();
+    private FakeQueueServer server;
+    private PollerSupervisor supervisor;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new FakeQueueServer();
+        supervisor =
+                new PollerSupervisor(new PollerJvm(directory, 160 << 20, 10_000), this, log::add);
+        assign(HEALTHY);
+        awaitMoreCalls();
+    }
+
+    @AfterEach
+    void stop() {
+        try {
+            supervisor.close();
+            await(() -> processes().isEmpty() && directory.toFile().list().length == 0);
+        } finally {
+            processes().forEach(ProcessHandle::destroyForcibly);
+            server.close();
+        }
+    }
+
+    @Test
+    void shouldQuarantineAMappingThatFillsTheHeapUntilItIsRemoved() {
+        final Mapping flooded = mapping("floods");
+
+        assign(HEALTHY, flooded);
+
+        await(() -> supervisor.describe(flooded).problem().equals(ReadMemory.PROBLEM));
+        awaitMoreCalls();
+        await(() -> supervisor.describe(HEALTHY).result().equals("OK") && processes().size() == 2);
+        assign(HEALTHY);
+        await(() -> processes().size() == 1);
+        awaitMoreCalls();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KILL, exited with code 137", "STOP, stopped responding"})
+    void shouldReplaceAProcessThatDiesOrStalls(final String signal, final String cause)
+            throws Exception {
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", "kill -" + signal + ' ' + processes().get(0).pid())
+                        .start()
+                        .waitFor());
+
+        await(() -> log.contains("warning: a poller process " + cause));
+        awaitMoreCalls();
+    }
+
+    private void assign(final Mapping... mappings) {
+        supervisor.update(List.of(mappings), List.of(server.broker()), false, 80);
+    }
+
+    private static Mapping mapping(final String queue) {
+        return new Mapping(
+                UUID.randomUUID(),
+                Target.of("shop", queue),
+                Mapping.Source.ofQueue("arn:aws:sqs:us-east-1:000000000000:" + queue),
+                Mapping.Batching.of(Broker.Kind.SQS),
+                true,
+                "",
+                0);
+    }
+
+    private List<ProcessHandle> processes() {
+        return ProcessHandle.current()
+                .children()
+                .filter(
+                        child ->
+                                child.info()
+                                        .commandLine()
+                                        .orElse("")
+                                        .contains(directory.toString()))
+                .toList();
+    }
+
+    private void awaitMoreCalls() {
+        final long before = calls.get();
+        await(() -> calls.get() > before + 2);
+    }
+
+    private void await(final BooleanSupplier condition) {
+        final long deadlineMs = Poller.nowMs() + 90_000;
+        while (!condition.getAsBoolean()) {
+            assertTrue(Poller.nowMs() < deadlineMs, log::toString);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+    }
+
+    @Override
+    public FunctionCapacity capacity(final Target target) {
+        return null;
+    }
+
+    @Override
+    public CompletableFuture<RunResult> run(final Target target, final byte[] payload) {
+        calls.incrementAndGet();
+        return CompletableFuture.completedFuture(RunResult.of(RunResult.Kind.SUCCESS, ""));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> keep(final Command.KeepFailed record) {
+        return CompletableFuture.completedFuture(Outcome.OK);
+    }
+}
