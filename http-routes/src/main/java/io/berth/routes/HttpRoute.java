@@ -108,4 +108,14 @@ public record HttpRoute(
     public String shape() {
         return method + ' ' + PathPattern.shapeOf(path);
     }
+
+    /** Returns whether anybody may call the route. */
+    public boolean isPublic() {
+        return authorizer instanceof Authorizer.Public;
+    }
+
+    /** Returns whether the route matches paths of any length, which its function tells apart. */
+    public boolean isCatchAll() {
+        return path.equals(DEFAULT) || PathPattern.isGreedy(path);
+    }
 }

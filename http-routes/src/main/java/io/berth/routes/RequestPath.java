@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The path of a request, as decoded parts. Repeated and trailing slashes do not count. */
+/** The path of a request, as decoded parts. Repeated slashes count as one. */
 public final class RequestPath {
     private static final Pattern SEPARATORS = Pattern.compile("[/\\\\]");
 
@@ -69,9 +69,14 @@ public final class RequestPath {
         return segments;
     }
 
-    /** Returns the path as sent from one segment to another, both included. */
+    /** Returns whether a slash follows the last segment. The root has no segment. */
+    public boolean hasTrailingSlash() {
+        return !segments.isEmpty() && raw.endsWith("/");
+    }
+
+    /** Returns the path as sent from one segment to another, both included. It may be empty. */
     String raw(final int first, final int last) {
-        return raw.substring(bounds[2 * first], bounds[2 * last + 1]);
+        return first > last ? "" : raw.substring(bounds[2 * first], bounds[2 * last + 1]);
     }
 
     boolean hasDotSegments() {

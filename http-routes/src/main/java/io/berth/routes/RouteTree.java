@@ -1,5 +1,6 @@
 package io.berth.routes;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,10 +9,11 @@ import java.util.Map;
 /**
  * Finds the route for a request, in a time that does not grow with the number of other routes. At
  * each part of the path, text takes precedence over {@code {name}}, and that over {@code {name+}}.
- * Immutable.
+ * The site's {@link ApiKind} decides the rest. Immutable.
  */
 public final class RouteTree {
     private final Node root = new Node();
+    private final ApiKind api;
     private Leaf fallback;
 
     /**
@@ -22,6 +24,16 @@ public final class RouteTree {
     public record Match(HttpRoute route, Map<String, String> parameters) {}
 
     private record Leaf(HttpRoute route, List<String> pattern) {}
+
+    /** The routes that a search considers. */
+    private enum Search {
+        /** Routes without {@code {name+}}. */
+        FULL,
+        /** Routes with {@code {name+}}, which may be empty after a slash. */
+        GREEDY,
+        /** All routes, where {@code {name+}} needs at least one part. */
+        ALL
+    }
 
     private static final class Node {
         private final Map<String, Node> byText = new HashMap<>(2);
@@ -52,6 +64,7 @@ public final class RouteTree {
     }
 
     public RouteTree(final Site site) {
+        api = site.api();
         for (final HttpRoute route : site.routes()) {
             if (route.path().equals(HttpRoute.DEFAULT)) {
                 fallback = new Leaf(route, List.of());
@@ -66,10 +79,16 @@ public final class RouteTree {
         }
     }
 
-    /** Returns the most specific route, or null if none matches. */
+    /**
+     * Returns the most specific route, or null if none matches. In doubt, it is a protected one.
+     */
     public Match find(final String method, final RequestPath path) {
-        final Leaf found = find(root, method, path.segments(), 0);
-        final Leaf leaf = found == null ? fallback : found;
+        Leaf leaf = null;
+        for (final Leaf candidate : candidates(method, path)) {
+            if (leaf == null || leaf.route.isPublic() && !candidate.route.isPublic()) {
+                leaf = candidate;
+            }
+        }
         return leaf == null ? null : new Match(leaf.route, parameters(leaf.pattern, path));
     }
 
@@ -80,8 +99,13 @@ public final class RouteTree {
      */
     public boolean isAmbiguous(
             final String method, final RequestPath path, final HttpRoute matched) {
+        for (final Leaf other : candidates(method, path)) {
+            if (!other.route.isPublic() && !other.route.authorizer().equals(matched.authorizer())) {
+                return true;
+            }
+        }
         for (final List<String> reading : path.otherReadings()) {
-            final Leaf found = find(root, method, reading, 0);
+            final Leaf found = new Walk(method, reading, false).find(root, 0, Search.ALL);
             final Leaf other = found == null ? fallback : found;
             // A policy may distinguish paths, so even the same authorizer is not enough.
             if (other != null
@@ -93,19 +117,63 @@ public final class RouteTree {
         return false;
     }
 
-    private static Leaf find(
-            final Node node, final String method, final List<String> segments, final int index) {
-        if (node == null) {
-            return null;
+    /** Returns the routes that may claim a request, the preferred one first. Some may repeat. */
+    private List<Leaf> candidates(final String method, final RequestPath path) {
+        final Walk walk =
+                new Walk(
+                        method,
+                        path.segments(),
+                        path.hasTrailingSlash() || path.segments().isEmpty());
+        final List<Leaf> found = new ArrayList<>(3);
+        if (api != ApiKind.HTTP) {
+            addOrDefault(found, walk.find(root, 0, Search.ALL));
         }
-        if (index == segments.size()) {
-            return node.leaf(method);
+        if (api != ApiKind.REST) {
+            final Leaf full = walk.find(root, 0, Search.FULL);
+            if (full != null && path.hasTrailingSlash()) {
+                // API Gateway gives such a path only to a greedy route, but many frameworks ignore
+                // the
+                // slash. Both routes therefore claim it, unless the greedy one is more general.
+                final Leaf greedy = walk.find(root, 0, Search.GREEDY);
+                if (greedy != null
+                        && (greedy.pattern.size() > full.pattern.size()
+                                || walk.find(root, 0, Search.ALL) != full)) {
+                    found.add(greedy);
+                }
+            }
+            addOrDefault(found, full == null ? walk.find(root, 0, Search.GREEDY) : full);
         }
-        Leaf leaf = find(node.byText.get(segments.get(index)), method, segments, index + 1);
-        if (leaf == null) {
-            leaf = find(node.parameter, method, segments, index + 1);
+        return found;
+    }
+
+    private void addOrDefault(final List<Leaf> found, final Leaf leaf) {
+        if (leaf != null || fallback != null) {
+            found.add(leaf == null ? fallback : leaf);
         }
-        return leaf == null && node.greedy != null ? node.greedy.leaf(method) : leaf;
+    }
+
+    /** Searches the tree for one request, depth first and in the order of precedence. */
+    private record Walk(String method, List<String> segments, boolean endsInSlash) {
+        Leaf find(final Node node, final int index, final Search search) {
+            if (node == null) {
+                return null;
+            }
+            if (index == segments.size()) {
+                if (search != Search.GREEDY) {
+                    return node.leaf(method);
+                }
+                return endsInSlash ? greedyOf(node) : null;
+            }
+            Leaf leaf = find(node.byText.get(segments.get(index)), index + 1, search);
+            if (leaf == null) {
+                leaf = find(node.parameter, index + 1, search);
+            }
+            return leaf == null && search != Search.FULL ? greedyOf(node) : leaf;
+        }
+
+        private Leaf greedyOf(final Node node) {
+            return node.greedy == null ? null : node.greedy.leaf(method);
+        }
     }
 
     private static Map<String, String> parameters(

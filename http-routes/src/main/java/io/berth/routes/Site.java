@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -14,9 +15,15 @@ import java.util.regex.Pattern;
  * @param name the first label of the host {@code NAME.TENANT.DOMAIN}.
  * @param application the application whose template defines the site, or empty.
  * @param hosts custom host names, which are served only if an operator assigns them to the tenant.
+ * @param api the kind of API whose rules match the routes.
  */
 public record Site(
-        String name, String application, List<String> hosts, Stage stage, List<HttpRoute> routes) {
+        String name,
+        String application,
+        List<String> hosts,
+        Stage stage,
+        List<HttpRoute> routes,
+        ApiKind api) {
     public static final int MAX_ROUTES = 2_000;
     public static final int MAX_HOSTS = 20;
 
@@ -50,6 +57,7 @@ public record Site(
      */
     public Site {
         HostNames.checkLabel(name);
+        Objects.requireNonNull(api, "api");
         hosts = hosts.stream().map(HostNames::custom).distinct().sorted().toList();
         if (routes.size() > MAX_ROUTES || hosts.size() > MAX_HOSTS) {
             throw new IllegalArgumentException(
@@ -76,16 +84,30 @@ public record Site(
         }
     }
 
+    /** Creates a site whose kind of API is not recorded. */
+    public Site(
+            final String name,
+            final String application,
+            final List<String> hosts,
+            final Stage stage,
+            final List<HttpRoute> routes) {
+        this(name, application, hosts, stage, routes, ApiKind.inferredFrom(stage, routes));
+    }
+
     /** Returns a site without routes that belongs to no application. */
     public static Site empty(final String name) {
         return new Site(name, "", List.of(), Stage.DEFAULT, List.of());
     }
 
     public Site withRoutes(final List<HttpRoute> others) {
-        return new Site(name, application, hosts, stage, others);
+        return new Site(name, application, hosts, stage, others, api);
     }
 
     public Site withHosts(final List<String> others) {
-        return new Site(name, application, others, stage, routes);
+        return new Site(name, application, others, stage, routes, api);
+    }
+
+    public Site withApi(final ApiKind other) {
+        return new Site(name, application, hosts, stage, routes, other);
     }
 }

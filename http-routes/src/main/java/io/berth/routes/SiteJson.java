@@ -11,6 +11,7 @@ import java.util.Map;
 
 /** The stored form of a site. Routes refer to authorizers and CORS settings by their index. */
 public final class SiteJson {
+    private static final String API = "api";
     private static final String TYPE = "type";
     private static final String FUNCTION = "function";
     private static final String AUTHORIZER = "authorizer";
@@ -24,6 +25,7 @@ public final class SiteJson {
                         .objectNode()
                         .put("name", site.name())
                         .put("application", site.application())
+                        .put(API, site.api().toString())
                         .put("stage", site.stage().name());
         putTexts(json, "hosts", site.hosts());
         putTexts(json, "binaryTypes", site.stage().binaryTypes());
@@ -100,13 +102,18 @@ public final class SiteJson {
                         .toList();
         final Map<String, String> variables = new HashMap<>();
         json.path("variables").forEachEntry((name, value) -> variables.put(name, value.asText()));
-        return new Site(
-                json.path("name").asText(),
-                json.path("application").asText(),
-                texts(json.path("hosts")),
-                new Site.Stage(
-                        json.path("stage").asText(), variables, texts(json.path("binaryTypes"))),
-                routes);
+        final Site site =
+                new Site(
+                        json.path("name").asText(),
+                        json.path("application").asText(),
+                        texts(json.path("hosts")),
+                        new Site.Stage(
+                                json.path("stage").asText(),
+                                variables,
+                                texts(json.path("binaryTypes"))),
+                        routes);
+        // Release 0.3 ignores this field, and omits it when it stores a site.
+        return json.has(API) ? site.withApi(ApiKind.named(json.path(API).asText())) : site;
     }
 
     private static <T> T at(final List<T> values, final JsonNode index) {

@@ -36,6 +36,7 @@ class RouteTreeTest {
     private static RouteTree treeOf(final String... keys) {
         return new RouteTree(
                 Site.empty("shop")
+                        .withApi(ApiKind.REST)
                         .withRoutes(
                                 Stream.of(keys)
                                         .map(key -> route(key, Authorizer.PUBLIC))
@@ -68,7 +69,7 @@ class RouteTreeTest {
     }
 
     @Test
-    void shouldLeaveTheRootToTheDefaultRoute() {
+    void shouldLeaveTheRootToTheDefaultRouteInARestApi() {
         assertNull(treeOf("ANY /{proxy+}").find("GET", new RequestPath("/")));
         assertEquals(
                 "$default",
@@ -97,6 +98,7 @@ class RouteTreeTest {
         final RouteTree tree =
                 new RouteTree(
                         Site.empty("shop")
+                                .withApi(ApiKind.REST)
                                 .withRoutes(
                                         List.of(
                                                 route("GET /admin/{id}", Authorizer.IAM),
@@ -129,7 +131,10 @@ class RouteTreeTest {
                 routes.put(route.shape(), route);
             }
             final RouteTree tree =
-                    new RouteTree(Site.empty("shop").withRoutes(List.copyOf(routes.values())));
+                    new RouteTree(
+                            Site.empty("shop")
+                                    .withApi(ApiKind.REST)
+                                    .withRoutes(List.copyOf(routes.values())));
             for (int i = 0; i < 20; i++) {
                 final String path =
                         random.ints(random.nextInt(5), 0, 3)

@@ -205,4 +205,35 @@ class ProtectionTest {
                         "Flow.Events.Run (Api)"),
                 omitted(plan, true));
     }
+
+    @Test
+    void shouldRecordTheKindOfEachApiWhateverItsPayloadFormat() {
+        final String template =
+                Plans.FUNCTION
+                        + """
+                      Events:
+                        A: {Type: Api, Properties: {Method: GET, Path: /}}
+                        B: {Type: HttpApi, Properties: {PayloadFormatVersion: '1.0'}}
+                  Http:
+                    Type: AWS::ApiGatewayV2::Api
+                    Properties: {ProtocolType: HTTP, Target: !GetAtt Fn.Arn}
+                  Rest: {Type: AWS::ApiGateway::RestApi}
+                  Get:
+                    Type: AWS::ApiGateway::Method
+                    Properties:
+                      RestApiId: !Ref Rest
+                      ResourceId: !GetAtt Rest.RootResourceId
+                      HttpMethod: GET
+                      Integration: {Type: AWS_PROXY, Uri: !GetAtt Fn.Arn}
+                """;
+        assertEquals(
+                List.of(
+                        "shop http",
+                        "shop-rest rest",
+                        "shop-serverlessrestapi rest",
+                        "shop-serverlesshttpapi http"),
+                Plans.read(template).sites().stream()
+                        .map(site -> site.name() + ' ' + site.api())
+                        .toList());
+    }
 }

@@ -81,7 +81,8 @@ record Release(
                                                 application.name(),
                                                 site.hosts(),
                                                 site.stage(),
-                                                site.routes()))
+                                                site.routes(),
+                                                site.api()))
                         .toList(),
                 application.schedules(),
                 application.mappings(),

@@ -87,6 +87,7 @@ final class SiteChanges {
                 Plan.Phase.SITES,
                 resourceOf(site),
                 new Differences()
+                        .value("API", now.api(), site.api())
                         .keys("route", routesOf(now), routesOf(site))
                         .value(
                                 "hosts",

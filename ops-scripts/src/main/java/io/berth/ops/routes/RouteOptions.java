@@ -1,9 +1,11 @@
 package io.berth.ops.routes;
 
 import io.berth.ops.command.Checks;
+import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
+import io.berth.routes.Site;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +19,13 @@ final class RouteOptions {
                     "API Gateway's format for events and responses: 1.0 as in REST APIs, or 2.0 as in HTTP APIs (default: 2.0).")
     private String format = PayloadFormat.V2.toString();
 
+    @Option(
+            names = "--api",
+            paramLabel = "KIND",
+            description =
+                    "The kind of API whose rules match all routes of the site: rest or http (default: unchanged; for a new site, rest with --format 1.0 and otherwise http).")
+    private String api;
+
     @Mixin private AuthOptions auth;
     @Mixin private CorsOptions cors;
 
@@ -27,8 +36,19 @@ final class RouteOptions {
      * A route to add.
      *
      * @param keepsAuthorizer whether it takes over the authorizer of a route that it replaces.
+     * @param api the kind of API that the site becomes, or null if none was given.
      */
-    record Wanted(HttpRoute route, boolean keepsAuthorizer) {
+    record Wanted(HttpRoute route, boolean keepsAuthorizer, ApiKind api) {
+        ApiKind apiOf(final Site site) {
+            if (api != null) {
+                return api;
+            }
+            if (!site.routes().isEmpty()) {
+                return site.api();
+            }
+            return route.format() == PayloadFormat.V1 ? ApiKind.REST : ApiKind.HTTP;
+        }
+
         HttpRoute replacing(final HttpRoute old) {
             return keepsAuthorizer
                     ? new HttpRoute(
@@ -63,6 +83,8 @@ final class RouteOptions {
                                         given == null ? Authorizer.PUBLIC : given,
                                         cors.cors(key.method()),
                                         isStreamed));
-        return new Wanted(route, given == null);
+        final ApiKind kind = api == null ? null : ApiKind.named(api);
+        Checks.check(kind != ApiKind.UNKNOWN, "--api must be rest or http");
+        return new Wanted(route, given == null, kind);
     }
 }

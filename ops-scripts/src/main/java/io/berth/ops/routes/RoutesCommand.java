@@ -128,7 +128,7 @@ public final class RoutesCommand {
                     "route %s to %s is %s at %s%n",
                     route.key(),
                     route.function(),
-                    change.isEmpty()
+                    change.before().routes().equals(change.after().routes())
                             ? "unchanged"
                             : change.removed().isEmpty() ? "added" : "replaced",
                     report.url());

@@ -70,8 +70,14 @@ final class SiteEditor {
                             final Map<String, HttpRoute> routes = new HashMap<>();
                             site.routes().forEach(one -> routes.put(one.shape(), one));
                             routes.merge(shape, route, (old, unused) -> wanted.replacing(old));
-                            return site.withRoutes(List.copyOf(routes.values()));
+                            return site.withRoutes(List.copyOf(routes.values()))
+                                    .withApi(wanted.apiOf(site));
                         });
+        if (!change.before().routes().isEmpty() && change.before().api() != change.after().api()) {
+            output.tell(
+                    "berth: the site's kind of API changes from %s to %s"
+                            .formatted(change.before().api(), change.after().api()));
+        }
         for (final HttpRoute old : change.before().routes()) {
             if (old.shape().equals(shape)
                     && wanted.keepsAuthorizer()

@@ -24,6 +24,7 @@ record SiteReport(String tenant, Site site, String url) {
                                 + (site.application().isEmpty()
                                         ? ""
                                         : ", of the application " + site.application())));
+        out.println("kind of API: " + site.api());
         if (!site.hosts().isEmpty()) {
             out.println("custom hosts: " + String.join(", ", site.hosts()));
         }
@@ -52,6 +53,7 @@ record SiteReport(String tenant, Site site, String url) {
         report.put("name", site.name());
         report.put("url", url);
         report.put("application", site.application());
+        report.put("api", site.api().toString());
         report.put("hosts", site.hosts());
         report.put("routes", site.routes().stream().map(SiteReport::json).toList());
         return report;

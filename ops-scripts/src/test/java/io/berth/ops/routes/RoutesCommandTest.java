@@ -29,6 +29,7 @@ class RoutesCommandTest {
                 "add shop GET / other/web | its own tenant",
                 "add a/shop GET / web --tenant b | different tenants",
                 "add shop GET / web --format 3 | 1.0 or 2.0",
+                "add shop GET / web --api soap | rest or http",
                 "add shop GET / web --auth jwt | none or iam",
                 "add shop GET / web --auth none --authorizer a | not both",
                 "add shop GET / web --identity-source header.Key | need --authorizer",

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.UserError;
+import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
 import io.berth.routes.HttpRoute;
@@ -46,6 +47,17 @@ class SiteEditorTest {
         assertEquals(Map.of(), editor.list("default"));
         assertTrue(add("PUT /items/{id} writer").isEmpty());
         assertEquals("", told());
+    }
+
+    @Test
+    void shouldTakeTheKindOfApiFromTheFirstRouteUnlessItIsGiven() {
+        assertEquals(ApiKind.HTTP, add("GET /a web").after().api());
+        assertEquals(ApiKind.HTTP, add("GET /b web", "--format", "1.0").after().api());
+        add("GET /a web", "--api", "REST");
+        assertEquals(ApiKind.REST, editor.find(SHOP).api());
+        assertEquals("berth: the site's kind of API changes from http to rest", told());
+        editor.delete(SHOP, null);
+        assertEquals(ApiKind.REST, add("GET /b web", "--format", "1.0").after().api());
     }
 
     @Test

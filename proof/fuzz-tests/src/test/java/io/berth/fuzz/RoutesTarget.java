@@ -3,6 +3,7 @@ package io.berth.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.TenantDocuments;
+import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
 import io.berth.routes.HttpRoute;
@@ -64,7 +65,10 @@ public final class RoutesTarget {
         final RequestPath path = new RequestPath(parts[parts.length - 1]);
         final RouteTree.Match match = tree.find("GET", path);
         if (match != null && !tree.isAmbiguous("GET", path, match.route())) {
-            Findings.check(!match.parameters().containsValue(""), "a path parameter is empty");
+            final boolean mayBeEmpty = site.api() != ApiKind.REST && match.route().isCatchAll();
+            Findings.check(
+                    mayBeEmpty || !match.parameters().containsValue(""),
+                    "a path parameter is empty");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
 import io.berth.routes.HostNames;
@@ -215,12 +216,14 @@ final class Api {
             return null;
         }
         routes.addAll(barriers(leftOut, routes));
+        final ApiKind api = isRest() ? ApiKind.REST : ApiKind.HTTP;
         final Site.Stage stage =
                 resource.entry()
                         .checked(
                                 () -> new Site.Stage(stage(), variables, List.copyOf(binaryTypes)));
         return resource.entry()
-                .checked(() -> new Site(label, application, List.copyOf(hosts), stage, routes));
+                .checked(
+                        () -> new Site(label, application, List.copyOf(hosts), stage, routes, api));
     }
 
     private HttpRoute toRoute(final Draft draft, final HttpRoute written) {

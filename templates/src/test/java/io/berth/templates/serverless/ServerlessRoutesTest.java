@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
 import io.berth.routes.IdentitySource;
@@ -64,6 +65,9 @@ class ServerlessRoutesTest {
         assertEquals(
                 List.of("shop-dev", "shop-dev-httpapi"),
                 application.sites().stream().map(Site::name).toList());
+        assertEquals(
+                List.of(ApiKind.REST, ApiKind.HTTP),
+                application.sites().stream().map(Site::api).toList());
         assertEquals(
                 new Site.Stage("dev", Map.of(), List.of("image/*")),
                 application.sites().get(0).stage());
