@@ -6,20 +6,16 @@ import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The path of a request, as decoded parts. Repeated slashes count as one. */
 public final class RequestPath {
-    private static final Pattern SEPARATORS = Pattern.compile("[/\\\\]");
-
     private final String raw;
     private final List<String> segments = new ArrayList<>();
 
     /** Where each segment starts and ends in the raw path. */
     private int[] bounds = new int[16];
 
-    private boolean hasSeparators;
-    private boolean hasDotSegments;
+    private List<RequestPath> readings;
 
     /** {@code raw} is percent-encoded. */
     public RequestPath(final String raw) {
@@ -41,17 +37,7 @@ public final class RequestPath {
         }
         bounds[at] = start;
         bounds[at + 1] = end;
-        final String segment = decoded(raw.substring(start, end));
-        segments.add(segment);
-        if (segment.indexOf('/') >= 0 || segment.indexOf('\\') >= 0) {
-            hasSeparators = true;
-            hasDotSegments |= SEPARATORS.splitAsStream(segment).anyMatch(RequestPath::isDots);
-        }
-        hasDotSegments |= isDots(segment);
-    }
-
-    private static boolean isDots(final String segment) {
-        return segment.equals(".") || segment.equals("..");
+        segments.add(Spellings.decoded(raw.substring(start, end)));
     }
 
     /** Returns the text without percent-encoding, or unchanged if its encoding is invalid. */
@@ -80,36 +66,25 @@ public final class RequestPath {
     }
 
     boolean hasDotSegments() {
-        return hasDotSegments;
-    }
-
-    /** Returns the segments that a framework may see instead. Nearly all paths have no others. */
-    List<List<String>> otherReadings() {
-        if (!hasSeparators && !hasDotSegments) {
-            return List.of();
-        }
-        final List<List<String>> readings = new ArrayList<>(List.of(resolved(segments)));
-        for (final String separators : List.of("/", "\\\\", SEPARATORS.pattern())) {
-            final List<String> split =
-                    segments.stream()
-                            .flatMap(one -> Arrays.stream(one.split(separators)))
-                            .filter(one -> !one.isEmpty())
-                            .toList();
-            readings.add(split);
-            readings.add(resolved(split));
-        }
-        return readings;
-    }
-
-    private static List<String> resolved(final List<String> segments) {
-        final List<String> resolved = new ArrayList<>();
         for (final String segment : segments) {
-            if (!isDots(segment)) {
-                resolved.add(segment);
-            } else if (segment.equals("..") && !resolved.isEmpty()) {
-                resolved.remove(resolved.size() - 1);
+            if (Spellings.isDots(segment)) {
+                return true;
             }
         }
-        return resolved;
+        return false;
+    }
+
+    /**
+     * Returns the paths that a function may take this one for, including itself. The list is empty
+     * if there are too many to check.
+     */
+    public List<RequestPath> readings() {
+        if (readings == null) {
+            readings =
+                    Spellings.of(raw).stream()
+                            .map(one -> one.equals(raw) ? this : new RequestPath(one))
+                            .toList();
+        }
+        return readings;
     }
 }

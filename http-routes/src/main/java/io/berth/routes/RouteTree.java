@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Map;
 public final class RouteTree {
     private final Node root = new Node();
     private final ApiKind api;
+    private final boolean isPublic;
     private Leaf fallback;
 
     /**
@@ -50,7 +52,7 @@ public final class RouteTree {
                 parameter = parameter == null ? new Node() : parameter;
                 return parameter;
             }
-            return byText.computeIfAbsent(RequestPath.decoded(segment), first -> new Node());
+            return byText.computeIfAbsent(Spellings.decoded(segment), first -> new Node());
         }
 
         Leaf leaf(final String method) {
@@ -65,6 +67,7 @@ public final class RouteTree {
 
     public RouteTree(final Site site) {
         api = site.api();
+        isPublic = site.routes().stream().allMatch(HttpRoute::isPublic);
         for (final HttpRoute route : site.routes()) {
             if (route.path().equals(HttpRoute.DEFAULT)) {
                 fallback = new Leaf(route, List.of());
@@ -93,28 +96,33 @@ public final class RouteTree {
     }
 
     /**
-     * Returns whether a function could take the path for that of a protected route other than the
-     * one that matches. Frameworks differ in how they treat {@code ..}, {@code %2F} and
-     * backslashes, so such a path could otherwise get past an authorizer.
+     * Returns whether a function could take the request for that of a protected route other than
+     * the one that matches. Frameworks differ in how they {@link RequestPath#readings read a path},
+     * and some convert the method to upper case, so such a request could otherwise bypass an
+     * authorizer.
      */
     public boolean isAmbiguous(
             final String method, final RequestPath path, final HttpRoute matched) {
-        for (final Leaf other : candidates(method, path)) {
-            if (!other.route.isPublic() && !other.route.authorizer().equals(matched.authorizer())) {
-                return true;
+        if (isPublic) {
+            return false;
+        }
+        final String upperCase = method.toUpperCase(Locale.ROOT);
+        final List<Leaf> own = candidates(method, path);
+        for (final RequestPath reading : path.readings()) {
+            // An authorizer may distinguish paths and methods, so these can mislead even the right
+            // one.
+            final boolean isDisguised = reading.hasDotSegments() || !upperCase.equals(method);
+            for (final Leaf other : candidates(upperCase, reading)) {
+                final boolean isEnforced =
+                        !isDisguised
+                                && own.contains(other)
+                                && other.route.authorizer().equals(matched.authorizer());
+                if (!other.route.isPublic() && !isEnforced) {
+                    return true;
+                }
             }
         }
-        for (final List<String> reading : path.otherReadings()) {
-            final Leaf found = new Walk(method, reading, false).find(root, 0, Search.ALL);
-            final Leaf other = found == null ? fallback : found;
-            // A policy may distinguish paths, so even the same authorizer is not enough.
-            if (other != null
-                    && !other.route.authorizer().equals(Authorizer.PUBLIC)
-                    && (other.route != matched || path.hasDotSegments())) {
-                return true;
-            }
-        }
-        return false;
+        return path.readings().isEmpty();
     }
 
     /** Returns the routes that may claim a request, the preferred one first. Some may repeat. */

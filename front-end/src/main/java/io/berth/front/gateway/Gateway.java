@@ -100,7 +100,7 @@ public final class Gateway {
         if (site.routes().isAmbiguous(request.method(), path, route)) {
             throw GatewayErrors.of(
                     400,
-                    "The path is ambiguous: remove its dot segments, backslashes and encoded slashes");
+                    "The path is ambiguous or the method is not in upper case, so the request could also mean another protected route");
         }
         final Caller signer =
                 route.authorizer() instanceof Authorizer.Iam

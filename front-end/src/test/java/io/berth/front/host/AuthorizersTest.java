@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
+import io.berth.front.http.Peer;
 import io.berth.front.http.Request;
 import io.berth.front.http.Shares;
+import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.IdentitySource;
@@ -189,5 +191,42 @@ class AuthorizersTest implements Authenticator {
         assertEquals(
                 List.of("key", ""),
                 front.fields(0, "/requestContext/identity/accessKey", "/headers/Authorization"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET /,200",
+        "get /a,200",
+        "GET /admin/,401",
+        "HEAD /admin/,401",
+        "get /admin/a,400",
+        "GET /%2561dmin/a,400",
+        "GET http://user@web.shop.localhost/admin/a,400"
+    })
+    void shouldKeepProtectedRequestsFromAPublicCatchAllRoute(final String line, final int status)
+            throws IOException {
+        final HttpRoute open = new HttpRoute("ANY", "/{proxy+}", "f", PayloadFormat.V2);
+        final HttpRoute admin =
+                new HttpRoute(
+                        "GET",
+                        "/admin/{proxy+}",
+                        "f",
+                        PayloadFormat.V2,
+                        lambda(Authorizer.Style.SIMPLE, 0),
+                        null,
+                        false);
+        front.put("shop", Site.empty("web").withApi(ApiKind.HTTP).withRoutes(List.of(open, admin)));
+        assertEquals(status, statusOf(line, "Accept: */*"));
+        assertEquals(status == 200 ? List.of("f") : List.of(), called());
+    }
+
+    /** Reads until the connection closes, because a response to HEAD has a length but no body. */
+    private int statusOf(final String line, final String header) throws IOException {
+        try (Peer peer = front.served.connect()) {
+            peer.send(
+                    Peer.request(
+                            line, "", "Host: web.shop.localhost", "Connection: close", header));
+            return Integer.parseInt(peer.rest().split(" ")[1]);
+        }
     }
 }
