@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.InvocationResult;
 import io.berth.control.Sha256;
-import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Caller;
 import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
@@ -17,7 +15,6 @@ import io.berth.front.url.EventV2;
 import io.berth.front.url.HttpCalls;
 import io.berth.routes.Authorizer;
 import io.berth.routes.IdentitySource;
-import io.berth.routes.RequestPath;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,9 +26,6 @@ import java.util.function.LongSupplier;
 
 /** Calls Lambda authorizers and enforces their results. Thread-safe. */
 final class Authorizers {
-    /** API Gateway's limit, which also bounds the time to evaluate a policy. */
-    private static final int MAX_ARN = 1_600;
-
     private static final int MAX_PATTERNS = 256;
 
     private final HttpCalls calls;
@@ -44,32 +38,10 @@ final class Authorizers {
             ServedSite site,
             Authorizer.Lambda authorizer,
             EventContext context,
-            RequestPath path) {
+            RouteArns arns) {
         boolean isRest() {
             return authorizer.style() == Authorizer.Style.TOKEN
                     || authorizer.style() == Authorizer.Style.REQUEST_V1;
-        }
-
-        /**
-         * The path is decoded, or encoding one letter would get past a statement that denies it.
-         */
-        String routeArn() {
-            final String method =
-                    request.method().equals("HEAD") && !context.routeKey().startsWith("HEAD ")
-                            ? "GET"
-                            : request.method();
-            return "arn:aws:execute-api:"
-                    + Caller.DEFAULT_REGION
-                    + ':'
-                    + FunctionName.ACCOUNT
-                    + ':'
-                    + context.apiId()
-                    + '/'
-                    + context.stage().name()
-                    + '/'
-                    + method
-                    + '/'
-                    + String.join("/", path.segments());
         }
 
         /** Returns the event that the route's function would get, without the body. */
@@ -86,16 +58,14 @@ final class Authorizers {
             }
         }
 
-        /** Returns an empty string if the request lacks the value. */
-        String valueOf(final IdentitySource source) {
-            // All values count, so that a cached result never covers one that the authorizer did
-            // not see.
+        /** Returns all values, so that a cached result covers only what the authorizer saw. */
+        List<String> valuesOf(final IdentitySource source) {
             return switch (source.place()) {
-                case HEADER -> String.join(",", request.headers().getAll(source.name()));
-                case QUERY ->
-                        String.join(",", request.query().getOrDefault(source.name(), List.of()));
-                case STAGE_VARIABLE -> context.stage().variables().getOrDefault(source.name(), "");
-                case CONTEXT -> contextValue(source.name());
+                case HEADER -> request.headers().getAll(source.name());
+                case QUERY -> request.query().getOrDefault(source.name(), List.of());
+                case STAGE_VARIABLE ->
+                        List.of(context.stage().variables().getOrDefault(source.name(), ""));
+                case CONTEXT -> List.of(contextValue(source.name()));
             };
         }
 
@@ -118,11 +88,12 @@ final class Authorizers {
     /** Completes with what the function is told about the caller, or fails with the refusal. */
     CompletableFuture<EventContext.Grant> check(final Question question) {
         final Authorizer.Lambda authorizer = question.authorizer;
-        final String routeArn = question.routeArn();
-        if (routeArn.length() > MAX_ARN) {
+        if (question.arns.isTooLong()) {
             throw GatewayErrors.of(414, "Request URI too long");
         }
-        final List<String> identity = authorizer.sources().stream().map(question::valueOf).toList();
+        final List<List<String>> values =
+                authorizer.sources().stream().map(question::valuesOf).toList();
+        final List<String> identity = values.stream().map(all -> String.join(",", all)).toList();
         checkIdentity(authorizer, identity);
         final VerdictCache.Key key =
                 authorizer.cacheS() == 0 || identity.isEmpty()
@@ -131,7 +102,7 @@ final class Authorizers {
                                 question.site.tenant(),
                                 question.site.site().name(),
                                 authorizer,
-                                Sha256.of(Json.bytes(identity)));
+                                Sha256.of(Json.bytes(values)));
         final Verdict cached = key == null ? null : verdicts.get(key);
         final CompletableFuture<Verdict> verdict =
                 cached == null
@@ -139,7 +110,7 @@ final class Authorizers {
                         : CompletableFuture.completedFuture(cached);
         return verdict.thenApply(
                 found -> {
-                    if (!found.allows(routeArn)) {
+                    if (!found.allows(question.arns)) {
                         throw GatewayErrors.forbidden();
                     }
                     return found.grant();
@@ -178,7 +149,8 @@ final class Authorizers {
                         result -> {
                             final Verdict verdict =
                                     verdictOf(question.authorizer.style(), call, result);
-                            if (key != null) {
+                            // Many authorizers allow the ARN that they were asked about.
+                            if (key != null && !question.arns.hasWildcard()) {
                                 verdicts.put(key, verdict);
                             }
                             return verdict;
@@ -190,12 +162,12 @@ final class Authorizers {
             return Json.object()
                     .put("type", "TOKEN")
                     .put("authorizationToken", identity.get(0))
-                    .put("methodArn", question.routeArn());
+                    .put("methodArn", question.arns.primary());
         }
         final ObjectNode event = question.event().put("type", "REQUEST");
         if (!question.isRest()) {
             identity.forEach(event.putArray("identitySource")::add);
-            return event.put("routeArn", question.routeArn());
+            return event.put("routeArn", question.arns.primary());
         }
         // Unlike a route's function, a REST API's authorizer gets empty objects instead of null.
         event.propertyStream()
@@ -203,7 +175,7 @@ final class Authorizers {
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(event::putObject);
-        return event.put("methodArn", question.routeArn());
+        return event.put("methodArn", question.arns.primary());
     }
 
     private Verdict verdictOf(

@@ -118,8 +118,9 @@ public final class Gateway {
                         signer,
                         null);
         if (route.authorizer() instanceof final Authorizer.Lambda lambda) {
+            final RouteArns arns = RouteArns.of(site.site(), request.method(), path, match);
             return authorizers
-                    .check(new Authorizers.Question(request, site, lambda, context, path))
+                    .check(new Authorizers.Question(request, site, lambda, context, arns))
                     .thenCompose(grant -> call(request, site, route, context.with(grant)));
         }
         if (signer == null && !(route.authorizer() instanceof Authorizer.Public)) {

@@ -3,6 +3,7 @@ package io.berth.front.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /** Evaluates the IAM policy that a Lambda authorizer returns. */
 final class Policy {
@@ -14,18 +15,31 @@ final class Policy {
      * Returns whether a statement allows the route and none denies it. Berth evaluates no
      * conditions, so a statement that has one can deny but not allow.
      */
-    static boolean allows(final JsonNode document, final String routeArn) {
+    static boolean allows(final JsonNode document, final RouteArns arns) {
         boolean isAllowed = false;
         for (final JsonNode statement : listOf(document.path("Statement"))) {
+            final boolean isAllow = statement.path("Effect").asText().equalsIgnoreCase("Allow");
             if (covers(statement, "Action", ACTION, true)
-                    && covers(statement, "Resource", routeArn, false)) {
-                if (!statement.path("Effect").asText().equalsIgnoreCase("Allow")) {
+                    && coversResource(statement, arns, isAllow)) {
+                if (!isAllow) {
                     return false;
                 }
                 isAllowed |= statement.path("Condition").isEmpty();
             }
         }
         return isAllowed;
+    }
+
+    private static boolean coversResource(
+            final JsonNode statement, final RouteArns arns, final boolean isAllow) {
+        final Predicate<String> isCovered = arn -> covers(statement, "Resource", arn, false);
+        if (!isAllow) {
+            return arns.toDeny().stream().anyMatch(isCovered);
+        }
+        // An exception to a permission must hold for every spelling, as a denial does.
+        return statement.has("NotResource")
+                ? arns.toDeny().stream().allMatch(isCovered)
+                : arns.toAllow().stream().anyMatch(isCovered);
     }
 
     private static boolean covers(

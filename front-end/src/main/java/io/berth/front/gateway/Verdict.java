@@ -54,7 +54,7 @@ record Verdict(JsonNode policy, EventContext.Grant grant, int bytes) {
         }
     }
 
-    boolean allows(final String routeArn) {
-        return policy.isBoolean() ? policy.asBoolean() : Policy.allows(policy, routeArn);
+    boolean allows(final RouteArns arns) {
+        return policy.isBoolean() ? policy.asBoolean() : Policy.allows(policy, arns);
     }
 }

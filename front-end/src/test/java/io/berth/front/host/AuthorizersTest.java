@@ -49,6 +49,11 @@ class AuthorizersTest implements Authenticator {
     }
 
     private void protect(final PayloadFormat format, final Authorizer authorizer) {
+        protect("/{proxy+}", format, authorizer);
+    }
+
+    private void protect(
+            final String path, final PayloadFormat format, final Authorizer authorizer) {
         front.put(
                 "shop",
                 Site.empty("web")
@@ -56,7 +61,7 @@ class AuthorizersTest implements Authenticator {
                                 List.of(
                                         new HttpRoute(
                                                 "ANY",
-                                                "/{proxy+}",
+                                                path,
                                                 "f",
                                                 format,
                                                 authorizer,
@@ -218,6 +223,72 @@ class AuthorizersTest implements Authenticator {
         front.put("shop", Site.empty("web").withApi(ApiKind.HTTP).withRoutes(List.of(open, admin)));
         assertEquals(status, statusOf(line, "Accept: */*"));
         assertEquals(status == 200 ? List.of("f") : List.of(), called());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET/admin/*,GET /admin/,403",
+        "GET/admin,GET /admin/,403",
+        "GET/admin/*,GET /admin%5Ca,403",
+        "GET/admin/*,GET /%2Fadmin/a,403",
+        "GET/admin/*,GET /%2561dmin/a,403",
+        "GET/admin/*,GET /admin;a/b,403",
+        "GET/admin*,GET /%61dmin%,403",
+        "GET/admin,HEAD /admin,403",
+        "HEAD/admin,HEAD /admin,403",
+        "DELETE/*,delete /a,400",
+        "GET/admin/*,GET /admin,200",
+        "GET/admin/*,GET /a%2Fb;c/,200"
+    })
+    void shouldApplyADenialOrAnExceptionToEverySpelling(
+            final String denied, final String line, final int status) throws IOException {
+        protect(PayloadFormat.V1, lambda(Authorizer.Style.TOKEN, 0));
+        policy(
+                "[{'Effect':'Allow','Action':'*','Resource':'*'},{'Effect':'Deny','Action':'*','Resource':'@"
+                        + denied
+                        + "'}]");
+        assertEquals(status, statusOf(line, TOKEN));
+        policy("{'Effect':'Allow','Action':'*','NotResource':'@" + denied + "'}");
+        assertEquals(status, statusOf(line, TOKEN));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/{proxy+},books/*,200,books",
+        "/{proxy+},books,200,books",
+        "/books,books/*,403,books",
+        "/books,books,200,books",
+        "/books/{proxy+},books/*,200,books/",
+        "/books/{proxy+},books,403,books/"
+    })
+    void shouldAllowATrailingSlashAsItsRouteReadsIt(
+            final String route, final String allowed, final int status, final String asked)
+            throws IOException {
+        protect(route, PayloadFormat.V1, lambda(Authorizer.Style.TOKEN, 0));
+        policy("{'Effect':'Allow','Action':'*','Resource':'@GET/" + allowed + "'}");
+        assertEquals(status, statusOf("GET /books/", TOKEN));
+        assertEquals(
+                List.of(ARN + "GET/" + asked), front.fields(status == 200 ? 1 : 0, "/methodArn"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"*,*", "admi%3F,admi?"})
+    void shouldNotCacheAPolicyWhoseWildcardTheCallerChose(final String sent, final String repeated)
+            throws IOException {
+        protect(PayloadFormat.V1, lambda(Authorizer.Style.TOKEN, 300));
+        policy("{'Effect':'Allow','Action':'*','Resource':'@GET/" + repeated + "'}");
+        assertEquals(200, statusOf("GET /" + sent, TOKEN));
+        policy("[]");
+        assertEquals(403, statusOf("GET /admin", TOKEN));
+    }
+
+    @Test
+    void shouldNotUseTheResultForTwoHeadersForOneWithAComma() throws IOException {
+        protect(PayloadFormat.V1, lambda(Authorizer.Style.REQUEST_V1, 300));
+        policy("{'Effect':'Allow','Action':'*','Resource':'*'}");
+        assertEquals(200, front.ask("GET /a", "", "Authorization: a", "Authorization: b").status());
+        policy("[]");
+        assertEquals(403, statusOf("GET /a", "Authorization: a,b"));
     }
 
     /** Reads until the connection closes, because a response to HEAD has a length but no body. */
