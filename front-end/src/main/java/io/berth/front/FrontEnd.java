@@ -175,6 +175,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         urls.addTo(routes);
         new HostRoutes(
                         settings.hosts(),
+                        control.tenants(),
                         control.hosts(),
                         new Gateway(calls, System::nanoTime),
                         urls,
@@ -242,6 +243,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                                 .collect(Collectors.toSet());
         control.urls().addTenants(tenants);
         control.hosts().addTenants(tenants);
+        control.tenants().add(tenants);
     }
 
     @Override

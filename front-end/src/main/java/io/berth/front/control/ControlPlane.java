@@ -1,10 +1,13 @@
 package io.berth.front.control;
 
+import io.berth.client.AdminClient;
+import io.berth.client.TenantInfo;
 import io.berth.front.cell.CellClients;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.host.HostContent;
 import io.berth.front.host.Hosts;
 import io.berth.front.host.TenantHost;
+import io.berth.front.host.Tenants;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -14,8 +17,10 @@ import io.berth.front.url.UrlDirectory;
 import io.berth.routes.SiteCatalog;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The routes of Lambda's control plane. Connects to the cluster only on the first request. */
 public final class ControlPlane {
@@ -23,6 +28,7 @@ public final class ControlPlane {
     private final UrlDirectory urls;
     private final SiteCatalog sites;
     private final Lookups<TenantHost, HostContent> hosts;
+    private final Tenants tenants;
     private final RecursionRoutes recursion;
     private final FunctionLists lists;
     private final Consumer<String> log;
@@ -35,6 +41,7 @@ public final class ControlPlane {
         lists = new FunctionLists(catalog, cell.anyNode());
         recursion = new RecursionRoutes(catalog);
         sites = new SiteCatalog(Layers.storageOf(cell));
+        tenants = new Tenants(this::tenantNames);
         hosts =
                 new Lookups<>(
                         "hosts", TenantHost::tenant, new HostFinder(catalog, lists, sites)::find);
@@ -48,6 +55,17 @@ public final class ControlPlane {
     /** Returns the tenants' sites. */
     public SiteCatalog sites() {
         return sites;
+    }
+
+    private Set<String> tenantNames() {
+        return catalog.cell.ask(AdminClient::listTenants).stream()
+                .map(TenantInfo::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the cluster's tenants. */
+    public Tenants tenants() {
+        return tenants;
     }
 
     /** Returns what each host serves. */

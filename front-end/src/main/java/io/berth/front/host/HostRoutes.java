@@ -9,12 +9,14 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.url.Lookups;
 import io.berth.front.url.UrlRoutes;
+import io.berth.routes.HostNames;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the hosts of sites and function URLs. */
 public final class HostRoutes {
     private final Hosts hosts;
+    private final Tenants tenants;
     private final Lookups<TenantHost, HostContent> contents;
     private final Gateway gateway;
     private final UrlRoutes urls;
@@ -24,11 +26,13 @@ public final class HostRoutes {
     /** {@code trustsCallers} is true without access keys, when all callers can use the API too. */
     public HostRoutes(
             final Hosts hosts,
+            final Tenants tenants,
             final Lookups<TenantHost, HostContent> contents,
             final Gateway gateway,
             final UrlRoutes urls,
             final boolean trustsCallers) {
         this.hosts = hosts;
+        this.tenants = tenants;
         this.contents = contents;
         this.gateway = gateway;
         this.urls = urls;
@@ -37,12 +41,30 @@ public final class HostRoutes {
     }
 
     public void addTo(final Routes routes) {
-        routes.addForHosts(request -> hosts.of(request) != null, this::serve)
+        routes.addForHosts(request -> hosts.of(request) != null, this::isUnowned, this::serve)
                 .open()
                 .admittedBy(this::tenantOf)
                 .runsFunction()
                 .errorsAs(GatewayErrors::responseTo)
                 .maxBody(PayloadLimits.WHOLE);
+    }
+
+    /** Clients use names such as lambda.us-east-1.localhost as the API's endpoint. */
+    private CompletableFuture<Boolean> isUnowned(final Request request) {
+        final TenantHost host = hosts.of(request);
+        final String label =
+                host == null || tenants.isKnown(host.tenant())
+                        ? null
+                        : hosts.localTenantLabel(host);
+        if (label == null) {
+            return CompletableFuture.completedFuture(false);
+        }
+        // In doubt the API stays away, because a tenant's pages must never share its origin.
+        return tenants.isMissing(HostNames.tenantOf(label))
+                .exceptionally(
+                        failure -> {
+                            throw GatewayErrors.of(503, "Service Unavailable");
+                        });
     }
 
     private CompletableFuture<HostContent> contentOf(final Request request) {

@@ -115,6 +115,20 @@ public final class Hosts {
         return isApi ? null : new TenantHost(tenant, null, name);
     }
 
+    /**
+     * Returns {@code B} of {@code A.B.localhost} if the API has that host unless {@code B} is a
+     * tenant's label. Returns null for any other host.
+     */
+    String localTenantLabel(final TenantHost host) {
+        if (!apiHosts.isEmpty()
+                || host.label() == null
+                || !HostNames.LOCAL_DOMAIN.equals(domainOf(host.name()))) {
+            return null;
+        }
+        final String[] labels = host.name().split("\\.");
+        return labels[labels.length - 2];
+    }
+
     /** Returns the longest wildcard domain above a name, or null if there is none. */
     private String domainOf(final String name) {
         return domains.stream()

@@ -3,7 +3,8 @@ package io.berth.front.host;
 import io.berth.routes.HostNames;
 
 /**
- * A host that belongs to a tenant, and therefore never serves the API.
+ * A host that belongs to a tenant, and therefore does not serve the API. The exception is a local
+ * host whose tenant does not exist.
  *
  * @param tenant null if the host is neither a tenant's nor the API's.
  * @param label the first label of {@code NAME.TENANT.DOMAIN}, or null for a custom host.

@@ -53,6 +53,23 @@ final class Dispatcher {
      * Returns the result of that admission check, or null if the route has none.
      */
     CompletableFuture<String> admit(final Request request) {
+        if (!request.route().isForHosts()) {
+            return admitToRoute(request);
+        }
+        return routes.isUnowned(request)
+                .thenCompose(
+                        isUnowned -> {
+                            if (isUnowned) {
+                                request.routeToApi(routes);
+                            }
+                            final CompletableFuture<String> tenant = admitToRoute(request);
+                            return tenant == null
+                                    ? CompletableFuture.completedFuture(request.chargedTenant())
+                                    : tenant;
+                        });
+    }
+
+    private CompletableFuture<String> admitToRoute(final Request request) {
         // This comes before authentication, whose errors another service's SDK could not read.
         final OtherService other = request.route().isInvocation() ? null : OtherService.of(request);
         if (other != null) {

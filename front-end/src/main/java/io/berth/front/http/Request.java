@@ -85,6 +85,10 @@ public final class Request {
         route = routes.find(this, segments);
     }
 
+    void routeToApi(final Routes routes) {
+        route = routes.findInApi(this, segments);
+    }
+
     /** Returns the {@code x-amzn-RequestId}, which stays the same across an SDK's retries. */
     public String id() {
         return id;

@@ -33,6 +33,7 @@ public final class Routes {
     private final List<Route> routes = new ArrayList<>();
     private final Function<String, Executor> blocking;
     private Predicate<Request> isForHost = request -> false;
+    private Function<Request, CompletableFuture<Boolean>> isUnowned;
     private Route forHosts;
     private final Route unknown =
             new Route("*", "/*", Routes::refuse).open().forUnknown().admittedBy(Routes::refuse);
@@ -58,9 +59,18 @@ public final class Routes {
         return route;
     }
 
-    /** Adds the route for all requests to tenants' hosts, which then never reach another route. */
-    public Route addForHosts(final Predicate<Request> isTenants, final Handler handler) {
+    /**
+     * Adds the route for all requests to tenants' hosts, which then never reach another route.
+     *
+     * @param hasNoOwner completes with true if the host's tenant turns out not to exist, which
+     *     leaves the request to the other routes. It must not block.
+     */
+    public Route addForHosts(
+            final Predicate<Request> isTenants,
+            final Function<Request, CompletableFuture<Boolean>> hasNoOwner,
+            final Handler handler) {
         isForHost = isTenants;
+        isUnowned = hasNoOwner;
         forHosts = new Route("*", "/*", handler).forHosts();
         return forHosts;
     }
@@ -98,9 +108,14 @@ public final class Routes {
     }
 
     Route find(final Request request, final PathSegments segments) {
-        if (isForHost.test(request)) {
-            return forHosts;
-        }
+        return isForHost.test(request) ? forHosts : findInApi(request, segments);
+    }
+
+    CompletableFuture<Boolean> isUnowned(final Request request) {
+        return isUnowned.apply(request);
+    }
+
+    Route findInApi(final Request request, final PathSegments segments) {
         final String method = request.method();
         for (final Route route : routes) {
             if (route.matches(method, segments) && route.matchesTarget(request)) {

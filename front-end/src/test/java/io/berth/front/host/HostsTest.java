@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,7 +96,10 @@ class HostsTest implements Authenticator {
         "b.mall.test,blog/f",
         "none.shop.localhost,404",
         "x.web.shop.localhost,404",
-        "web.0--zz.localhost,404",
+        "web.0--zz.localhost,api",
+        "lambda.us-east-1.localhost:9000,api",
+        "a.shop.none.localhost,api",
+        "web.none.apps.example.com,404",
         "other.shop.test,404",
         "free.example,api",
         "localhost:9000,api",
@@ -102,7 +107,7 @@ class HostsTest implements Authenticator {
         "berth.apps.example.com,api",
         "[::1]:9000,api"
     })
-    void shouldServeEachHostForItsOwnerOnlyAndNeverTheApi(final String host, final String expected)
+    void shouldServeEachHostForItsOwnerOnly(final String host, final String expected)
             throws IOException {
         assertEquals(expected, get(host));
     }
@@ -113,6 +118,7 @@ class HostsTest implements Authenticator {
         "10.0.0.1:9000,api",
         "localhost,api",
         "free.example,404",
+        "lambda.us-east-1.localhost,404",
         "shop.apps.example.com,404",
         "a.shop.test,shop/f"
     })
@@ -128,6 +134,40 @@ class HostsTest implements Authenticator {
                         this);
         front.put("shop", WEB.withHosts(List.of("berth.shop.test", "a.shop.test", "free.example")));
         assertEquals(expected, get(host));
+    }
+
+    @Test
+    void shouldAuthenticateApiRequestsAtALocalHostWithoutATenant() throws IOException {
+        final String host = "Host: a.b.localhost";
+        assertEquals(403, front.served.ask("POST /echo", "x", host).status());
+        front.close();
+        front = new ServedHosts(Hosts.LOCAL, new LoopbackAuthenticator());
+        assertEquals("200 \"x\"", front.served.ask("POST /echo", "x", host).summary());
+        assertEquals(
+                403,
+                front.served.ask("GET /api", "", host, "Origin: https://other.example").status());
+    }
+
+    @Test
+    void shouldTakeALocalHostFromTheApiWhenItsTenantAppears() throws IOException {
+        assertEquals("api", get("web.new.localhost"));
+        front.tenants.add(Set.of("new"));
+        front.put("new", WEB);
+        assertEquals("new/f", get("web.new.localhost"));
+    }
+
+    @Test
+    void shouldNotAskTheClusterAboutEachUnknownName() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            assertEquals("api", get("a.name" + i + ".localhost"));
+        }
+        assertTrue(front.tenantLists.get() < 50, front.tenantLists::toString);
+    }
+
+    @Test
+    void shouldNotServeTheApiAtAHostThatMayHaveATenant() throws IOException {
+        front.isClusterDown = true;
+        assertEquals(List.of("503", "api"), List.of(get("web.shop.localhost"), get("localhost")));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.berth.front.gateway.Gateway;
 import io.berth.front.gateway.ServedSite;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Json;
+import io.berth.front.http.LambdaError;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -31,9 +32,11 @@ import io.berth.schemas.protocol.PlacementKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -46,6 +49,9 @@ final class ServedHosts implements Invoker, AutoCloseable {
     final Map<String, String> results = new ConcurrentHashMap<>();
 
     final AtomicLong nowNs = new AtomicLong();
+    final AtomicInteger tenantLists = new AtomicInteger();
+    final Tenants tenants = new Tenants(this::listTenants);
+    volatile boolean isClusterDown;
     final Served served;
     private final Map<String, HostContent> contents = new ConcurrentHashMap<>();
     private final Lookups<TenantHost, HostContent> lookups =
@@ -65,6 +71,12 @@ final class ServedHosts implements Invoker, AutoCloseable {
                         "/api",
                         request -> CompletableFuture.completedFuture(Response.json(200, "api")))
                 .open();
+        routes.add(
+                "POST",
+                "/echo",
+                request ->
+                        CompletableFuture.completedFuture(
+                                Response.json(200, new String(request.body(), UTF_8))));
         final HttpCalls http =
                 new HttpCalls(
                         this,
@@ -84,12 +96,21 @@ final class ServedHosts implements Invoker, AutoCloseable {
         urls.addTo(routes);
         new HostRoutes(
                         hosts,
+                        tenants,
                         lookups,
                         new Gateway(http, nowNs::get),
                         urls,
                         gate instanceof LoopbackAuthenticator)
                 .addTo(routes);
         served = new Served(routes, gate, Served.ROOMY);
+    }
+
+    private Set<String> listTenants() {
+        tenantLists.incrementAndGet();
+        if (isClusterDown) {
+            throw LambdaError.service("The cluster does not respond.");
+        }
+        return Set.of("shop", "blog");
     }
 
     void put(final String tenant, final String labelOrHost, final HostContent content) {

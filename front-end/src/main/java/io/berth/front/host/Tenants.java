@@ -1,0 +1,47 @@
+package io.berth.front.host;
+
+import io.berth.front.http.Shares;
+import io.berth.front.url.Lookups;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Knows which tenants exist. All unknown names share one cached list, so requests for invented
+ * names cannot flood the Raft log. Thread-safe.
+ */
+public final class Tenants {
+    /** A cluster never deletes a tenant, so these names need no further lookup. */
+    private final Set<String> known = ConcurrentHashMap.newKeySet();
+
+    private final Lookups<String, Set<String>> list;
+
+    /** {@code cluster} returns the names of all tenants, and may block. */
+    public Tenants(final Supplier<Set<String>> cluster) {
+        list =
+                new Lookups<>(
+                        "tenants",
+                        key -> key,
+                        key -> {
+                            add(cluster.get());
+                            return known;
+                        });
+    }
+
+    /** Adds tenants that the cluster may not have yet, such as those of access keys. */
+    public void add(final Set<String> names) {
+        known.addAll(names);
+    }
+
+    boolean isKnown(final String name) {
+        return name != null && known.contains(name);
+    }
+
+    /** Completes with whether no tenant has this name, which may be null. */
+    CompletableFuture<Boolean> isMissing(final String name) {
+        return name == null || isKnown(name)
+                ? CompletableFuture.completedFuture(name == null)
+                : list.find(Shares.NO_TENANT).thenApply(names -> !names.contains(name));
+    }
+}
