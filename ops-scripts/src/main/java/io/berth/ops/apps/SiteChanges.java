@@ -2,6 +2,7 @@ package io.berth.ops.apps;
 
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
+import io.berth.routes.Overlaps;
 import io.berth.routes.Site;
 import io.berth.routes.SiteCatalog;
 import io.berth.templates.FunctionSpec;
@@ -79,6 +80,9 @@ final class SiteChanges {
 
     private void plan(final Site site, final Site now) {
         requireOwn(now);
+        if (plan.cluster != null && !site.equals(now)) {
+            Overlaps.warningAbout(site).ifPresent(plan.cluster.output::tell);
+        }
         if (now == null) {
             plan.create(Plan.Phase.SITES, resourceOf(site), "", this::switchAll);
             return;

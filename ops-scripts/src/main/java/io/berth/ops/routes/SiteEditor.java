@@ -7,6 +7,7 @@ import io.berth.ops.output.Errors;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
+import io.berth.routes.Overlaps;
 import io.berth.routes.Site;
 import io.berth.routes.SiteCatalog;
 import java.io.IOException;
@@ -78,6 +79,7 @@ final class SiteEditor {
                     "berth: the site's kind of API changes from %s to %s"
                             .formatted(change.before().api(), change.after().api()));
         }
+        Overlaps.warningAbout(change.after()).ifPresent(output::tell);
         for (final HttpRoute old : change.before().routes()) {
             if (old.shape().equals(shape)
                     && wanted.keepsAuthorizer()

@@ -61,6 +61,23 @@ class SiteEditorTest {
     }
 
     @Test
+    void shouldWarnIfAPublicRouteTakesRequestsFromAProtectedDirectory() {
+        add("ANY /admin/{proxy+} web", "--auth", "iam");
+        add("GET /admin/help/{page} web");
+        add("GET /{user} web");
+        assertEquals("", told());
+
+        add("GET /{user}/{post} web");
+        assertEquals(
+                "warning: GET /admin/{post} is public in site shop, because an HTTP API prefers GET /{user}/{post} to the protected route ANY /admin/{proxy+}; add a protected route for that path if this is not intended",
+                told());
+
+        err.reset();
+        add("GET /admin/{post} web", "--auth", "iam");
+        assertEquals("", told());
+    }
+
+    @Test
     void shouldWriteNotesThatTheAuditLogTakes() {
         add("GET /items/{id} web");
         add("GET /" + "a".repeat(500) + " web");
