@@ -17,7 +17,7 @@ public final class Tenants {
 
     private final Lookups<String, Set<String>> list;
 
-    /** {@code cluster} returns the names of all tenants, and may block. */
+    /** {@code cluster} returns the tenants that the front end's key may see, and may block. */
     public Tenants(final Supplier<Set<String>> cluster) {
         list =
                 new Lookups<>(

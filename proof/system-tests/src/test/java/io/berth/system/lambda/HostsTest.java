@@ -66,7 +66,7 @@ class HostsTest {
                 "keys add front-end "
                         + Identity.load(cell.cluster().directory().resolve("keys/front-end.key"))
                                 .publicKey()
-                        + " --role owner --tenants default,shop");
+                        + " --role owner --tenants default,shop,late");
         for (final String tenant : List.of("shop", "default")) {
             berth(
                     "functions create Login_App --runtime node --handler index.handler --tenant "
@@ -111,6 +111,30 @@ class HostsTest {
     void shouldNotFindTheHostOfATenantThatItDoesNotServe()
             throws IOException, InterruptedException {
         assertEquals("404", status(0, "web.none.apps.test", "/"));
+    }
+
+    @Test
+    void shouldServeTheApiAtALocalHostUntilItsTenantIsCreated()
+            throws IOException, InterruptedException {
+        final String host = "web.late.localhost";
+        final String path = "/2015-03-31/functions";
+        final String[] signed = {
+            "--aws-sigv4",
+            "aws:amz:us-east-1:lambda",
+            "--user",
+            shopKey.id() + ':' + shopKey.secret()
+        };
+        assertEquals(
+                List.of("200", "403"),
+                List.of(status(0, host, path, signed), status(0, host, path)));
+
+        berth(
+                "functions create app --runtime node --handler index.handler --tenant late --code "
+                        + RESOURCES.resolve("hosts"));
+        berth("routes add web GET /cookies app --tenant late");
+        assertEquals(
+                List.of("404", "200"),
+                List.of(status(0, host, path, signed), status(0, host, "/cookies")));
     }
 
     @Test
