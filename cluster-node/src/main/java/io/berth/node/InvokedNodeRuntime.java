@@ -5,6 +5,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.berth.node.aeron.SessionWarmUp;
+import io.berth.transport.PrivateDriver;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -86,7 +87,7 @@ final class InvokedNodeRuntime implements NodeRuntime {
     }
 
     private void launch() {
-        driver = MediaDriver.launch(ctx.driverContext());
+        driver = PrivateDriver.launch(ctx.driverContext());
         ctx.makeDirectories();
         archive = InvokedArchive.launch(ctx, driver.sharedAgentInvoker());
         aeron =

@@ -6,6 +6,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.berth.node.aeron.SessionWarmUp;
+import io.berth.transport.PrivateDriver;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -27,7 +28,7 @@ final class ThreadedNodeRuntime implements NodeRuntime {
     @Override
     public void start() {
         try {
-            driver = MediaDriver.launch(ctx.driverContext());
+            driver = PrivateDriver.launch(ctx.driverContext());
             ctx.makeDirectories();
             archive = Archive.launch(ctx.archiveContext(null));
             warmUp();

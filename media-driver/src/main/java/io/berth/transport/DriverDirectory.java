@@ -158,7 +158,7 @@ public final class DriverDirectory implements AutoCloseable {
         requireSpace(needed);
         try {
             driver =
-                    MediaDriver.launch(
+                    PrivateDriver.launch(
                             context.aeronDirectoryName(directory.toString())
                                     .warnIfDirectoryExists(false)
                                     .sharedThreadFactory(
@@ -210,7 +210,8 @@ public final class DriverDirectory implements AutoCloseable {
         try {
             requireOwn(named, path, lockFile);
             if (!Files.isDirectory(lockFile.getParent())) {
-                Files.createDirectories(lockFile.getParent());
+                Files.createDirectories(
+                        lockFile.getParent(), PrivateDriver.mode(lockFile, "rwxr-xr-x"));
             }
             final FileChannel channel = lock(lockFile, PATIENCE_NS);
             if (channel == null) {
@@ -295,7 +296,7 @@ public final class DriverDirectory implements AutoCloseable {
 
     private static void makeFile(final Path lockFile) throws IOException {
         try {
-            Files.createFile(lockFile);
+            Files.createFile(lockFile, PrivateDriver.mode(lockFile, "rw-------"));
         } catch (final FileAlreadyExistsException ex) {
             return;
         }

@@ -12,6 +12,7 @@ import io.aeron.driver.ThreadingMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,5 +190,24 @@ class DriverDirectoryTest {
 
     private Path lockFile() {
         return root.resolve("driver.lock");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCloseItsDirectoryAndLockToOtherUsers(final boolean exists) throws IOException {
+        if (exists) {
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(directory), PosixFilePermissions.fromString("rwxrwxrwx"));
+        }
+        try (DriverDirectory taken = DriverDirectory.take(KEY, directory, "another test")) {
+            taken.launch(new MediaDriver.Context().threadingMode(ThreadingMode.INVOKER), 0);
+
+            assertEquals(
+                    "rwx------",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)));
+            assertEquals(
+                    "rw-------",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(lockFile())));
+        }
     }
 }

@@ -17,6 +17,7 @@ import io.berth.node.NodeOperations;
 import io.berth.node.disk.Recovery;
 import io.berth.node.storage.NodeLog;
 import io.berth.storage.DurableFiles;
+import io.berth.transport.PrivateDriver;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +88,7 @@ public final class NodeRejoin implements AutoCloseable {
                 ctx.setupRepeater()
                         .pollingWhileIdle(new BackoffIdleStrategy(1, 5, 1_000, 1_000_000));
         driver =
-                MediaDriver.launch(
+                PrivateDriver.launch(
                         ctx.driverContext()
                                 .threadingMode(ThreadingMode.INVOKER)
                                 .dirDeleteOnShutdown(true));
