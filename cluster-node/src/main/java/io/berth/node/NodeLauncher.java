@@ -148,7 +148,7 @@ public final class NodeLauncher {
     private int runNode(final GroupMember member) {
         final NodeConfiguration configuration = member.configuration();
         try (member;
-                NodeLocks locks = NodeLocks.acquire(configuration);
+                NodeLocks locks = NodeLocks.acquire(configuration, line -> log(err, line));
                 MetricsServer ignored =
                         MetricsServer.start(
                                 configuration.httpAddress(),

@@ -1,5 +1,6 @@
 package io.berth.node;
 
+import io.berth.storage.PrivateFiles;
 import io.berth.transport.DriverDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -7,11 +8,11 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /**
@@ -24,14 +25,15 @@ public final class NodeLocks implements AutoCloseable {
     private final List<FileChannel> channels = new ArrayList<>();
     private DriverDirectory driverDirectory;
 
-    static NodeLocks acquire(final NodeConfiguration configuration) {
+    static NodeLocks acquire(final NodeConfiguration configuration, final Consumer<String> log) {
         final NodeLocks locks = ofData(configuration.nodeDir());
         try {
+            closeToOthers(configuration.nodeDir(), log);
             final Path aeronParent = configuration.aeronDir().getParent();
             if (aeronParent == null) {
                 throw NodeStartException.badConfiguration("berth.aeron.dir must not be the root");
             }
-            createDirectory("berth.aeron.dir", aeronParent);
+            createDirectory("berth.aeron.dir", aeronParent, "rwxr-xr-x");
             locks.driverDirectory = takeDriverDirectory(configuration.aeronDir());
             return locks;
         } catch (final RuntimeException e) {
@@ -48,12 +50,23 @@ public final class NodeLocks implements AutoCloseable {
     public static NodeLocks ofData(final Path nodeDir) {
         final NodeLocks locks = new NodeLocks();
         try {
-            createDirectory("berth.node.dir", nodeDir);
+            createDirectory("berth.node.dir", nodeDir, "rwx------");
             locks.lock("berth.node.dir", nodeDir, nodeDir.resolve(LOCK_FILE));
             return locks;
         } catch (final RuntimeException e) {
             locks.close();
             throw e;
+        }
+    }
+
+    /** Closes a data directory that an operator or an earlier release left open to all users. */
+    private static void closeToOthers(final Path nodeDir, final Consumer<String> log) {
+        try {
+            PrivateFiles.closeToOthers(nodeDir);
+        } catch (final IOException e) {
+            log.accept(
+                    "warning: other users of this host may read berth.node.dir=%s, whose mode cannot be changed: %s"
+                            .formatted(nodeDir, reason(e)));
         }
     }
 
@@ -71,11 +84,10 @@ public final class NodeLocks implements AutoCloseable {
         }
     }
 
-    private static void createDirectory(final String key, final Path directory) {
+    private static void createDirectory(
+            final String key, final Path directory, final String permissions) {
         try {
-            if (!Files.isDirectory(directory)) { // a symbolic link to a directory counts too
-                Files.createDirectories(directory);
-            }
+            PrivateFiles.createDirectory(directory, permissions);
         } catch (final IOException e) {
             throw NodeStartException.badEnvironment(
                     key + "=" + directory + " can't be created: " + reason(e));

@@ -2,6 +2,7 @@ package io.berth.wire;
 
 import io.berth.config.TextFile;
 import io.berth.storage.DurableFiles;
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -102,9 +104,7 @@ public final class Identity {
 
     private void write(final Path file) throws IOException {
         final Path directory = file.toAbsolutePath().getParent();
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
+        PrivateFiles.createDirectory(directory, "rwxr-xr-x");
         final byte[] pair =
                 ByteBuffer.allocate(SEED_LENGTH + PublicKey.LENGTH)
                         .put(seed)
@@ -118,7 +118,9 @@ public final class Identity {
                     List.of(
                             "# Keep this file secret. Its public key: " + publicKey,
                             KeyText.format(KeyText.PRIVATE, pair)),
-                    StandardOpenOption.SYNC);
+                    StandardOpenOption.SYNC,
+                    // Root may be writing in a directory of the service's user.
+                    LinkOption.NOFOLLOW_LINKS);
             // A plain move refuses to replace a key that another process has just created.
             DurableFiles.syncName(Files.move(written, file));
         } finally {

@@ -2,13 +2,13 @@ package io.berth.node.storage;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
+import io.berth.storage.PrivateFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,8 +27,7 @@ public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseab
     private final List<Path> made = new ArrayList<>();
 
     public BackupDirectory(final Path directory) throws IOException {
-        this.directory =
-                Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
+        this.directory = PrivateFiles.createDirectory(directory);
     }
 
     @Override
@@ -69,11 +68,7 @@ public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseab
         if (!Files.isDirectory(subdirectory)) {
             make(subdirectory.getParent());
             // Restrict access, because the state holds the clients' resume secrets.
-            made.add(
-                    Files.createDirectory(
-                            subdirectory,
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rwx------"))));
+            made.add(PrivateFiles.createDirectory(subdirectory));
         }
     }
 

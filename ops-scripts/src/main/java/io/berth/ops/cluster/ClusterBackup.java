@@ -10,6 +10,7 @@ import io.berth.ops.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.output.Errors;
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -146,9 +147,7 @@ public final class ClusterBackup {
         final Path target = to.toAbsolutePath().normalize();
         checkEmpty(target);
         try {
-            if (!Files.isDirectory(target)) {
-                Files.createDirectories(target);
-            }
+            PrivateFiles.createDirectory(target);
             final BackupManifest manifest = source.writeTo(target);
             lines.accept(
                     "backup of node %s, %s MiB, cluster epoch %s, is in %s"

@@ -7,8 +7,8 @@ import io.berth.ops.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.output.Errors;
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +55,7 @@ final class EventBackup {
             final Consumer<String> lines) {
         final Path target = backup.toAbsolutePath().normalize().resolve(DIRECTORY);
         try {
-            final BackupManifest manifest = source.writeTo(Files.createDirectory(target));
+            final BackupManifest manifest = source.writeTo(PrivateFiles.createDirectory(target));
             lines.accept(
                     "backup of event store member %s, %s MiB, is in %s"
                             .formatted(

@@ -13,6 +13,7 @@ import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
 import io.berth.ops.output.Errors;
 import io.berth.storage.DurableFiles;
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -145,9 +146,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
     }
 
     private void prepare(final Path data) throws IOException {
-        if (!Files.isDirectory(data)) {
-            Files.createDirectories(data);
-        }
+        PrivateFiles.createDirectory(data);
         if (NodeFiles.isReplaced(data.toRealPath(), directory.toRealPath())) {
             throw new UserError(
                     "the backup in "

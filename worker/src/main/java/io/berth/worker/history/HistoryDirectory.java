@@ -1,5 +1,6 @@
 package io.berth.worker.history;
 
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class HistoryDirectory {
     public HistoryWriter open(
             final SourceKind kind, final String name, final Consumer<String> log) {
         try {
-            Files.createDirectories(directory);
+            PrivateFiles.createDirectory(directory);
         } catch (final IOException ex) {
             throw new HistoryException(
                     "cannot create directory " + directory + ": " + HistoryException.reasonOf(ex),

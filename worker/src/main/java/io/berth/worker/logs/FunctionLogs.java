@@ -62,7 +62,7 @@ public final class FunctionLogs implements AutoCloseable {
      * @throws IOException when it can't be written to.
      */
     public void requireDirectory() throws IOException {
-        Files.createDirectories(directory);
+        RotatingFile.createDirectory(directory);
         if (!Files.isWritable(directory)) {
             throw new IOException(directory + " is not writable");
         }

@@ -1,5 +1,6 @@
 package io.berth.worker.logs;
 
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -29,6 +30,11 @@ final class RotatingFile {
         predecessor = path.resolveSibling(path.getFileName() + ".1");
     }
 
+    /** Logs are open to their group, so that an operator can admit a log collector. */
+    static void createDirectory(final Path directory) throws IOException {
+        PrivateFiles.createDirectory(directory, "rwxr-x---");
+    }
+
     long maxBytes() {
         return maxBytes;
     }
@@ -38,8 +44,9 @@ final class RotatingFile {
             Files.move(path, predecessor, StandardCopyOption.REPLACE_EXISTING);
         }
         if (!Files.exists(path)) {
-            Files.createDirectories(path.toAbsolutePath().getParent());
+            createDirectory(path.toAbsolutePath().getParent());
             makeRoom.run();
+            PrivateFiles.createFile(path, "rw-r-----");
         }
         // No channel, which an interrupt of the function would close.
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {

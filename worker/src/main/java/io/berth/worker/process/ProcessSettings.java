@@ -2,11 +2,10 @@ package io.berth.worker.process;
 
 import io.berth.config.ProcessProperties;
 import io.berth.isolation.IsolationSettings;
+import io.berth.storage.PrivateFiles;
 import io.berth.worker.runtime.RuntimeSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
 /**
@@ -27,6 +26,9 @@ public record ProcessSettings(
     /** The configuration key of {@link #directory}. */
     public static final String DIRECTORY = "berth.worker.sandbox.dir";
 
+    /** The value of {@link #memoryMb} if the settings have none. */
+    public static final int DEFAULT_MEMORY_MB = 4_096;
+
     /** Reads the settings, and looks for interpreters. */
     public static ProcessSettings read(
             final ProcessProperties properties, final Path defaultDirectory) {
@@ -37,19 +39,14 @@ public record ProcessSettings(
                 properties.size("berth.worker.code.cache", 2L << 30, 1L << 20, 1L << 40),
                 RuntimeSettings.read(properties),
                 IsolationSettings.of(properties),
-                properties.number("berth.worker.memory.mb", 4_096, 1, 1 << 24),
+                properties.number("berth.worker.memory.mb", DEFAULT_MEMORY_MB, 1, 1 << 24),
                 properties.number("berth.worker.spares", 2, 0, 16));
     }
 
     /** Creates the directory with owner-only access, as it holds functions' environments. */
     Path makeDirectory() throws IOException {
         try {
-            Files.createDirectories(directory.getParent());
-            return Files.createDirectories(
-                            directory,
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rwx------")))
-                    .toRealPath();
+            return PrivateFiles.createDirectory(directory).toRealPath();
         } catch (final IOException problem) {
             throw new IOException(
                     DIRECTORY + "=" + directory + " can't be created: " + problem, problem);

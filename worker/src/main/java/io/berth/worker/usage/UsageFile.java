@@ -2,6 +2,7 @@ package io.berth.worker.usage;
 
 import io.berth.events.usage.UsageReport;
 import io.berth.events.wire.Cbor;
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,8 @@ final class UsageFile {
             } else {
                 final Path next = file.resolveSibling(file.getFileName() + ".new");
                 Files.move(
-                        Files.write(next, Cbor.write(reports)),
+                        Files.write(
+                                PrivateFiles.createFile(next, "rw-------"), Cbor.write(reports)),
                         file,
                         StandardCopyOption.ATOMIC_MOVE);
             }
