@@ -137,7 +137,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
             KeyFiles.make(directory.resolve("keys"), names("worker-", context.workers()));
             new ProcessSettings(cluster, description, context).write();
             description.write(directory);
-            return cluster;
+            return ClusterPrivacy.protect(cluster);
         } catch (final IOException ex) {
             throw new UserError(
                     "cannot set up a cluster in " + directory + ": " + Errors.reason(ex), ex);
@@ -177,7 +177,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         cluster.changes = settings.changes();
         settings.write();
         description.write(directory);
-        return cluster;
+        return ClusterPrivacy.protect(cluster);
     }
 
     static void requireFree(final List<Integer> ports, final Path directory) {
@@ -198,16 +198,17 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     public static LocalCluster open(final Path directory) {
         final Path path = directory.toAbsolutePath().normalize();
         final ClusterDescription description = ClusterDescription.read(path);
-        return new LocalCluster(
-                path,
-                // A copy needs a new ID: the original may be using the Aeron directories.
-                ProcessSettings.isCopy(path) ? description.withId(newId()) : description,
-                new LocalClusterContext()
-                        .stays()
-                        .nodes(description.nodePorts().size())
-                        .workers(description.workerPorts().size())
-                        .fitJvmsToMachine(),
-                false);
+        return ClusterPrivacy.protect(
+                new LocalCluster(
+                        path,
+                        // A copy needs a new ID: the original may use the Aeron directories.
+                        ProcessSettings.isCopy(path) ? description.withId(newId()) : description,
+                        new LocalClusterContext()
+                                .stays()
+                                .nodes(description.nodePorts().size())
+                                .workers(description.workerPorts().size())
+                                .fitJvmsToMachine(),
+                        false));
     }
 
     private List<LocalProcess> processes(
@@ -537,6 +538,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                 FileTrees.delete(directory);
             }
             ClusterDescription.remove(directory);
+            ClusterPrivacy.remove(directory);
             Files.deleteIfExists(directory);
         } catch (final IOException ex) {
             throw new UserError("cannot remove " + directory + ": " + Errors.reason(ex), ex);

@@ -1,6 +1,7 @@
 package io.berth.ops.local;
 
 import io.berth.ops.UserError;
+import io.berth.storage.PrivateFiles;
 import io.berth.wire.LabelText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -402,7 +403,7 @@ public final class LocalClusterContext {
                 temporary = true;
             }
             directory = directory.toAbsolutePath().normalize();
-            Files.createDirectories(directory);
+            PrivateFiles.createDirectory(directory);
         } catch (final IOException ex) {
             throw new UserError("cannot create the directory " + directory, ex);
         }
