@@ -78,4 +78,21 @@ class PackageTest {
                             .contains("none.properties does not exist"));
         }
     }
+
+    @Test
+    void shouldReadSettingsFromAPathWithAccentsWithoutALocale() throws Exception {
+        try (Installation host = new Installation(directory)) {
+            // The shell creates and removes the file, because this JVM may have no locale either.
+            final String output =
+                    host.type(
+                            2,
+                            """
+        file=$(printf 'caf\\303\\251')
+        trap 'rm "$file"' EXIT
+        echo 'berth.worker.name=two words' >"$file"
+        env -u LANG -u LC_ALL -u LC_CTYPE berth-service worker "$file"
+        """);
+            assertTrue(output.contains("berth.worker.name=two words"), output);
+        }
+    }
 }
