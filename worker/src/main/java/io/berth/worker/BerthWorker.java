@@ -25,6 +25,7 @@ import io.berth.worker.history.History;
 import io.berth.worker.history.HistoryDirectory;
 import io.berth.worker.history.HistoryException;
 import io.berth.worker.history.SourceKind;
+import io.berth.worker.load.HostMemory;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.logs.FunctionLogs;
 import io.berth.worker.logs.LogsRoute;
@@ -131,6 +132,7 @@ public final class BerthWorker {
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
             try (WorkerControl control = control(context, agent, logs, processes, metering, log)) {
+                processes.awaitTestSandbox();
                 exitCode =
                         work(
                                 driver.cycle(),
@@ -270,6 +272,9 @@ public final class BerthWorker {
     }
 
     private static ProcessSandboxes processes(final WorkerContext context, final ProcessLog log) {
+        HostMemory.ofThisHost()
+                .shortage(context.processes().memoryMb())
+                .ifPresent(line -> log.accept("warning: " + line));
         final String ingress = context.ingressEndpoints();
         return new ProcessSandboxes(
                         context.processes(), () -> new CodeClient(ingress, context::identity), log)

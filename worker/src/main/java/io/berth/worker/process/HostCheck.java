@@ -2,11 +2,11 @@ package io.berth.worker.process;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -22,11 +22,12 @@ final class HostCheck implements AutoCloseable {
 
     private static final long MAX_LAUNCH_PAUSE_NS = TimeUnit.SECONDS.toNanos(60);
 
+    private static final String UNTESTED = "the worker's test sandbox has not finished yet";
+
     private final SandboxDirectory directory;
     private final Step freeSpace;
     private final Step launch;
     private final Consumer<String> log;
-    private final AtomicBoolean isWatching = new AtomicBoolean();
 
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
@@ -35,13 +36,14 @@ final class HostCheck implements AutoCloseable {
                         thread.setDaemon(true);
                         return thread;
                     });
+    private final CountDownLatch checked = new CountDownLatch(1);
     private volatile String fault;
 
     // Guarded by this.
     private String directoryFault;
-    private String launchFault;
+    private String launchFault = UNTESTED;
     private long launchedNs = System.nanoTime();
-    private long nextLaunchNs;
+    private long nextLaunchNs = launchedNs;
 
     /** An action of the check. It may block. */
     interface Step {
@@ -68,11 +70,16 @@ final class HostCheck implements AutoCloseable {
         return fault;
     }
 
-    /** Starts the periodic check. Before that, this class has no thread and touches no file. */
+    /** Starts the periodic check. The host counts as faulty until a test sandbox has run. */
     void watch() {
-        if (!timer.isShutdown() && isWatching.compareAndSet(false, true)) {
-            timer.scheduleWithFixedDelay(
-                    this::checkPeriodically, 0, INTERVAL_NS, TimeUnit.NANOSECONDS);
+        fault = UNTESTED;
+        timer.scheduleWithFixedDelay(this::checkPeriodically, 0, INTERVAL_NS, TimeUnit.NANOSECONDS);
+    }
+
+    /** Waits for the first result, if {@link #watch} was called. */
+    void awaitFirstResult(final long limitS) throws InterruptedException {
+        if (UNTESTED.equals(fault) && !checked.await(limitS, TimeUnit.SECONDS)) {
+            log.accept("warning: " + UNTESTED);
         }
     }
 
@@ -124,7 +131,7 @@ final class HostCheck implements AutoCloseable {
         if (timer.isShutdown()) {
             return;
         }
-        if (directoryFault != null || !directory.looksWritable()) {
+        if (checked.getCount() > 0 || directoryFault != null || !directory.looksWritable()) {
             checkDirectory();
         }
         if (directoryFault == null && launchFault != null && System.nanoTime() - nextLaunchNs > 0) {
@@ -161,15 +168,17 @@ final class HostCheck implements AutoCloseable {
 
     private void publish() {
         final String found = directoryFault == null ? launchFault : directoryFault;
-        if (timer.isShutdown()) {
+        if (timer.isShutdown() || UNTESTED.equals(found)) {
             return;
         }
-        if (found != null && fault == null) {
+        final boolean wasFaulty = fault != null && checked.getCount() == 0;
+        if (found != null && !wasFaulty) {
             log.accept("not ready: " + found);
-        } else if (found == null && fault != null) {
+        } else if (found == null && wasFaulty) {
             log.accept("the host fault has cleared: sandboxes can start again");
         }
         fault = found;
+        checked.countDown();
     }
 
     /** Stops further checks. One that is under way continues; see {@link #awaitEnd}. */

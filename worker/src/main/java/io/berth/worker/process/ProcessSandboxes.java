@@ -37,12 +37,15 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The resources shared by a worker's process sandboxes. They start with the first sandbox. */
+/** The resources shared by a worker's process sandboxes. */
 public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHost, AutoCloseable {
     private static final int LONG_HEADS = 8;
 
     /** How long {@link #close} waits for each kind of background work. A download may hang. */
     private static final long CLOSE_LIMIT_S = 5;
+
+    /** A test sandbox that hangs must not keep in-process functions from running. */
+    private static final long TEST_LIMIT_S = 10;
 
     private final ProcessSettings settings;
     private final Supplier<CodeSource> source;
@@ -88,7 +91,8 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private volatile boolean isClosed;
 
     /**
-     * Also cleans up the sandboxes that a killed worker left in the same directory.
+     * Cleans up the sandboxes that a killed worker left in the same directory, and starts a test
+     * sandbox in the background if the worker offers a runtime.
      *
      * @param log receives log lines, from any thread.
      */
@@ -103,13 +107,27 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         compiler = new CodeCompiler(log);
         spares = new SparePool(settings.spares(), settings.memoryMb(), log);
         directory = new SandboxDirectory(settings);
-        check =
-                new HostCheck(
-                        directory, () -> cache().evictUnused(), () -> launcher().check(), log);
+        check = new HostCheck(directory, () -> cache().evictUnused(), this::runTestSandbox, log);
         Launchers.cleanUp(directory.guests());
-        // An unusable directory is not a fault on a worker that has never needed it.
-        if (directory.wasUsed() && !settings.runtimes().offers().isEmpty()) {
+        if (!settings.runtimes().offers().isEmpty()) {
             check.watch();
+        }
+    }
+
+    private void runTestSandbox() throws IOException {
+        if (launcher == null) {
+            launcher(); // Opening a launcher runs one.
+        } else {
+            launcher().check();
+        }
+    }
+
+    /** Waits a limited time until {@link #fault} gives the result of the first test sandbox. */
+    public void awaitTestSandbox() {
+        try {
+            check.awaitFirstResult(TEST_LIMIT_S);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -141,7 +159,6 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     public ActiveSandbox start(
             final SandboxSpec spec, final NoticeQueue notices, final RunLog output) {
         final ProcessSandbox sandbox = new ProcessSandbox(spec, notices, output, storeWatch);
-        check.watch();
         pool.execute(
                 () -> {
                     writers.readLock().lock();
@@ -209,12 +226,11 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                             settings.isolation(),
                             settings.makeDirectory().resolve(SandboxDirectory.GUESTS),
                             line -> log.accept("warning: " + line));
-            eventLoop.complete(launcher.eventLoop());
         }
         return launcher;
     }
 
-    /** Completes with the event loop of the Runtime API, when the first sandbox starts. */
+    /** Completes with the event loop of the Runtime API, when the first function starts. */
     public CompletionStage<EventLoop> eventLoop() {
         return eventLoop;
     }
@@ -232,7 +248,9 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     }
 
     SessionResources resources() throws IOException {
-        return new SessionResources(launcher().eventLoop(), freezer, telemetryBytes);
+        final EventLoop loop = launcher().eventLoop();
+        eventLoop.complete(loop);
+        return new SessionResources(loop, freezer, telemetryBytes);
     }
 
     HostCheck check() {

@@ -29,11 +29,6 @@ final class SandboxDirectory {
         return settings.directory().resolve(GUESTS);
     }
 
-    /** Returns whether an earlier worker process has launched a sandbox in this directory. */
-    boolean wasUsed() {
-        return Files.isDirectory(guests());
-    }
-
     /** Creates the directory if it is not there, so that it never gets default permissions. */
     void create() throws IOException {
         if (!Files.isDirectory(settings.directory())) {

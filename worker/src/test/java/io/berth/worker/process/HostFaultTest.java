@@ -80,7 +80,6 @@ class HostFaultTest extends RealProcesses {
     @Test
     void shouldNoticeAFullDiskWithoutAStart() throws IOException {
         mount();
-        Files.createDirectory(sandboxes.resolve("guests"));
         shell("cat /dev/zero >\"$0/fill\"");
         openWorker("plain");
         driver.await(() -> processes.fault() != null);
@@ -92,7 +91,6 @@ class HostFaultTest extends RealProcesses {
         mount();
         final Path old = sandboxes.resolve("code/code-" + "0".repeat(36));
         Files.createDirectories(old);
-        Files.createDirectory(sandboxes.resolve("guests"));
         shell("cat /dev/zero >'" + old + "/fill'");
         openWorker("plain");
         driver.await(() -> !Files.exists(old));
@@ -113,21 +111,23 @@ class HostFaultTest extends RealProcesses {
     }
 
     @Test
-    void shouldLeaveAnUnusableDirectoryAloneUntilAProcessNeedsIt() throws IOException {
+    void shouldReportAnUnusableDirectoryAtItsStartAndStillRunInProcessFunctions()
+            throws IOException {
         Files.createFile(sandboxes);
         openWorker("plain");
-        start(Probe.IN_WORKER, 1).close();
-        assertNull(processes.fault());
-        assertHas(startEcho("").problem().text(), "cannot write to " + sandboxes + ": File exists");
         assertHas(processes.fault(), "File exists");
+        start(Probe.IN_WORKER, 1).close();
+        assertHas(startEcho("").problem().text(), "cannot write to " + sandboxes + ": File exists");
+        Files.delete(sandboxes);
+        assertRecovers("not ready: the worker cannot write to " + sandboxes);
     }
 
     @Test
     void shouldBeFaultyWhileItsLauncherDoesNotOpen() throws IOException {
         final Path obstacle = Files.createFile(Files.createDirectory(sandboxes).resolve("guests"));
         openWorker("plain");
-        startEcho("").problem();
         assertHas(processes.fault(), obstacle.toString());
+        startEcho("").problem();
         Files.delete(obstacle);
         assertRecovers("not ready: the worker cannot launch a sandbox: ");
     }
@@ -197,6 +197,7 @@ class HostFaultTest extends RealProcesses {
         processes =
                 new ProcessSandboxes(
                         ProcessSettings.read(properties, sandboxes), () -> this, log::add);
+        processes.awaitTestSandbox();
         driver = new HostDriver(processes, null);
     }
 

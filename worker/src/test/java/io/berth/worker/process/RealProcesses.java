@@ -75,6 +75,7 @@ abstract class RealProcesses implements CodeSource {
                                                         directory.resolve("default layers")))),
                         directory.resolve("sand boxes"));
         processes = new ProcessSandboxes(settings, () -> this, line -> {});
+        processes.awaitTestSandbox();
         logs = new FunctionLogs(directory);
         driver = new HostDriver(processes, logs);
     }
