@@ -97,10 +97,15 @@ public final class EventsInitCommand extends SetUpCommand {
                                         .equals(node.nodeDir()),
                                 "--data must differ from the node's directory"));
         final NodeConfiguration member = MemberSettings.load(file());
-        HostSettings.makeForService(member.nodeDir());
+        serviceUser(output).makeDirectory(member.nodeDir());
         out.printf(
                 "event store member %s of %s at %s; its data: %s%n",
                 member.nodeId(), members.size(), member.self().ingress(), member.nodeDir());
+        printNextSteps(settings, member, served);
+    }
+
+    private void printNextSteps(
+            final HostSettings settings, final NodeConfiguration member, final String served) {
         final List<String> ports =
                 MemberSettings.addresses(member.self()).stream()
                         .map(address -> "" + MemberEndpoints.port(address))
@@ -115,8 +120,9 @@ public final class EventsInitCommand extends SetUpCommand {
                 new Opening(
                         "TCP",
                         ports.get(0),
-                        "nodes, front ends, clients, operators",
-                        "events and schedules"));
+                        "nodes, workers, front ends, clients, operators",
+                        "events, schedules and usage"),
+                new Opening("UDP", ephemeralPorts(), "nodes, workers", "responses and results"));
         out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
         printStart(settings);
         out.printf(

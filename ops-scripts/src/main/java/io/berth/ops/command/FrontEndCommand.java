@@ -77,9 +77,9 @@ public final class FrontEndCommand {
             checkChanges(settings);
             HostSettings.makeDirectories(key.getParent());
             final Identity identity = Identity.loadOrMake(key);
-            HostSettings.giveToService(key);
+            serviceUser(output).give(key);
             AccessKeys.loadOrMake(accessKeys);
-            HostSettings.giveToService(accessKeys);
+            serviceUser(output).give(accessKeys);
             write(settings, draft -> FrontEndSettings.load(draft, warning -> {}));
             final HostAddress kept = http == null ? storedAddress(served, self.port()) : null;
             if (kept != null && !kept.isHere()) {
@@ -201,7 +201,7 @@ public final class FrontEndCommand {
                 final HostSettings changed = new HostSettings(file);
                 changed.set(FrontEndSettings.ACCESS_KEYS, keys.file(), null);
                 changed.write(draft -> {});
-                HostSettings.giveToService(keys.file());
+                SetUpCommand.serviceUser(output).give(keys.file());
             }
             out.printf(
                     "export AWS_ENDPOINT_URL=%s%nexport AWS_ACCESS_KEY_ID=%s%nexport AWS_SECRET_ACCESS_KEY=%s%n",

@@ -102,10 +102,10 @@ public final class NodeCommand {
             checkChanges(settings);
             write(settings, NodeConfiguration::load);
             final Path data = NodeConfiguration.load(file()).nodeDir();
-            HostSettings.makeForService(data);
+            serviceUser(output).makeDirectory(data);
             final Path key = data.resolve(NodeAccess.KEY_FILE);
             Identity.loadOrMake(key);
-            HostSettings.giveToService(key);
+            serviceUser(output).give(key);
             out.printf(
                     "node %s of %s at %s; its key and data: %s%n", place, nodes.size(), self, data);
             printNextSteps(settings, nodes, self, served);
@@ -123,7 +123,7 @@ public final class NodeCommand {
                     new Opening(
                             "UDP",
                             "" + self.port(),
-                            "nodes, workers, clients, operators",
+                            "nodes, workers, front ends, clients, operators",
                             "sessions"),
                     new Opening(
                             "UDP",
@@ -137,7 +137,7 @@ public final class NodeCommand {
                     new Opening(
                             "TCP",
                             "" + self.port(),
-                            "operators, owners, nodes, workers",
+                            "operators, owners, front ends, nodes, workers",
                             "code, berth cluster, berth top"));
             out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
             printStart(settings);

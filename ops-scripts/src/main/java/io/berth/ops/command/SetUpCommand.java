@@ -3,9 +3,11 @@ package io.berth.ops.command;
 import io.berth.config.ConfigurationException;
 import io.berth.metrics.HttpAddress;
 import io.berth.node.NodeStartException;
+import io.berth.ops.Output;
 import io.berth.ops.UserError;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
+import io.berth.ops.install.ServiceUser;
 import io.berth.ops.output.Errors;
 import io.berth.ops.output.TextTable;
 import io.berth.worker.WorkerStartException;
@@ -87,12 +89,16 @@ public abstract class SetUpCommand extends WritingCommand {
         }
     }
 
+    static ServiceUser serviceUser(final Output output) throws IOException {
+        return ServiceUser.ofThisHost(line -> output.tell("warning: " + line));
+    }
+
     Path file() {
         return config == null ? usualFile() : config.toAbsolutePath().normalize();
     }
 
     private Path usualFile() {
-        return Path.of("/etc/berth", kind + ".properties");
+        return ServiceUser.SETTINGS.resolve(kind + ".properties");
     }
 
     /** Sets the key to a path inside the data directory, and returns the resulting path. */

@@ -1,13 +1,20 @@
 package io.berth.ops.command;
 
+import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.ops.Subcommands;
+import io.berth.ops.UserError;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
+import io.berth.ops.install.ServiceUser;
+import io.berth.ops.output.Errors;
 import io.berth.wire.Identity;
 import io.berth.wire.NodeProof;
 import io.berth.worker.WorkerContext;
+import io.berth.worker.load.HostMemory;
+import io.berth.worker.process.ProcessSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -22,8 +29,14 @@ import picocli.CommandLine.Parameters;
             "To manage the workers of a running cluster, use 'berth workers'."
         },
         synopsisSubcommandLabel = "COMMAND")
-@Subcommands({WorkerCommand.JoinCommand.class, HelpCommand.class})
+@Subcommands({
+    WorkerCommand.JoinCommand.class,
+    WorkerCommand.RepairCommand.class,
+    HelpCommand.class
+})
 public final class WorkerCommand {
+    private static final String LOGS = "berth.worker.function.log.dir";
+
     @Command(
             name = "join",
             description = {
@@ -59,7 +72,8 @@ public final class WorkerCommand {
                 names = "--memory",
                 paramLabel = "MB",
                 converter = MegabytesConverter.class,
-                description = "Memory that the worker offers to sandboxes (default: 4096).")
+                description =
+                        "Memory that the worker offers to sandboxes (default: three quarters of the host's memory, leaving at least 1024).")
         private Integer memoryMb;
 
         @Option(
@@ -91,30 +105,32 @@ public final class WorkerCommand {
             final String worker = settings.set("berth.worker.name", name, null);
             settings.set("berth.cluster.ingress", ingress, null);
             settings.set(ENDPOINT, self, null);
-            settings.set("berth.worker.memory.mb", memoryMb, null);
+            settings.set("berth.worker.memory.mb", memoryMb, defaultMemoryMb(settings));
             settings.set("berth.worker.zone", zone, null);
             settings.set("berth.worker.labels", labels, null);
             final Path key = directory(settings, "berth.worker.key", "worker.key");
             final Path code = directory(settings, "berth.worker.code.dir", "code");
-            final Path logs = directory(settings, "berth.worker.function.log.dir", "functions");
+            final Path logs = directory(settings, LOGS, "functions");
             final String served =
                     httpAddress(
                             settings, storedAddress(settings.stored(ENDPOINT), WORKER_PORT), self);
             checkChanges(settings);
             HostSettings.makeDirectories(code);
-            HostSettings.makeForService(logs);
+            serviceUser(output).makeDirectory(logs);
             final Identity identity = Identity.loadOrMake(key);
-            HostSettings.giveToService(key);
+            serviceUser(output).give(key);
             write(settings, WorkerContext::load);
+            serviceUser(output).giveWorkerDirectory(logs.toAbsolutePath().getParent());
             out.printf(
                     "worker %s at %s; its key: %s%njars of functions go into %s%n",
                     worker, self, key, code);
+            printMemory();
             printFirewall(
                     served,
                     new Opening(
                             "UDP",
                             self.port() + "-" + (self.port() + 1),
-                            "clients",
+                            "clients, front ends, nodes",
                             "payloads and results"),
                     new Opening(
                             "TCP",
@@ -125,7 +141,67 @@ public final class WorkerCommand {
             out.printf(
                     "%nAuthorise it on the operator's machine:%n  berth keys add %s %s --role worker --ingress %s%n",
                     quoted(worker), identity.publicKey(), quoted(ingress));
+            out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
             printStart(settings);
+        }
+
+        /**
+         * Returns null for an existing worker whose host has the memory that it offers by default.
+         */
+        private static Integer defaultMemoryMb(final HostSettings settings) {
+            final HostMemory host = HostMemory.ofThisHost();
+            return settings.isNew() || host.totalMb() < ProcessSettings.DEFAULT_MEMORY_MB
+                    ? host.offerMb()
+                    : null;
+        }
+
+        private void printMemory() {
+            final int offeredMb = WorkerContext.load(file()).processes().memoryMb();
+            out.printf("memory for sandboxes: %s MB%n", offeredMb);
+            HostMemory.ofThisHost()
+                    .shortage(offeredMb)
+                    .ifPresent(line -> output.tell("warning: " + line));
+        }
+    }
+
+    @Command(
+            name = "repair",
+            description = {
+                "Gives the worker's data directory to the user berth, if an earlier release left it to root.",
+                "Run it as root. The Debian package runs it at each upgrade. A running worker needs no restart."
+            })
+    static final class RepairCommand extends WritingCommand {
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                defaultValue = "/etc/berth/worker.properties",
+                description = "The worker's settings file (default: ${DEFAULT-VALUE}).")
+        private Path config;
+
+        @Override
+        public void run() {
+            Checks.check(
+                    Files.isRegularFile(config),
+                    "there are no settings of a worker in "
+                            + config
+                            + ": run 'berth worker join', or give --config");
+            try {
+                final ServiceUser service = SetUpCommand.serviceUser(output);
+                Checks.check(
+                        service.isAvailable(),
+                        "run this as root, on a host that has the user berth");
+                final String logs = new HostSettings(config).stored(LOGS);
+                // A relative path depends on where the worker starts, and 'worker join' writes
+                // none.
+                final Path data =
+                        logs != null && logs.startsWith("/") ? Path.of(logs).getParent() : null;
+                out.println(
+                        data != null && service.giveWorkerDirectory(data)
+                                ? data + " now belongs to the user berth"
+                                : "the worker's directory was not changed");
+            } catch (final IOException | ConfigurationException ex) {
+                throw new UserError(Errors.reason(ex), ex);
+            }
         }
     }
 }

@@ -6,22 +6,21 @@ import io.berth.ops.UserError;
 import io.berth.ops.cluster.PropertiesFile;
 import io.berth.ops.output.PlainText;
 import io.berth.storage.DurableFiles;
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Edits the settings file of a node or worker, and keeps all settings that it does not set. */
 public final class HostSettings {
-    /** The user account that runs the services. */
-    private static final String USER = "berth";
 
     private static final int MAX_BYTES = 4 << 20;
 
@@ -95,8 +94,13 @@ public final class HostSettings {
                         }
                     });
             check.accept(draft);
-            Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-            DurableFiles.rename(draft, target);
+            if (isNew()) {
+                view(draft).setPermissions(PosixFilePermissions.fromString("rw-r--r--"));
+                DurableFiles.rename(draft, target);
+            } else {
+                // This keeps the owner and mode, which an operator may have restricted.
+                DurableFiles.write(target, Files.readAllBytes(draft));
+            }
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -106,35 +110,14 @@ public final class HostSettings {
     public static void makeDirectories(final Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             makeDirectories(directory.getParent());
-            Files.setPosixFilePermissions(
-                    Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
+            view(PrivateFiles.createDirectory(directory))
+                    .setPermissions(PosixFilePermissions.fromString("rwxr-xr-x"));
         }
     }
 
-    /** Creates a directory that the service owns. A non-empty directory is left unchanged. */
-    public static void makeForService(final Path directory) throws IOException {
-        makeDirectories(directory);
-        try (Stream<Path> content = Files.list(directory)) {
-            if (content.allMatch(one -> one.endsWith("lost+found"))) {
-                Files.setPosixFilePermissions(
-                        directory, PosixFilePermissions.fromString("rwxr-x---"));
-                giveToService(directory);
-            }
-        }
-    }
-
-    /** Makes the service user own the path, if this process is root and that user exists. */
-    public static void giveToService(final Path path) throws IOException {
-        try {
-            if ("root".equals(System.getProperty("user.name"))) {
-                Files.setOwner(
-                        path,
-                        path.getFileSystem()
-                                .getUserPrincipalLookupService()
-                                .lookupPrincipalByName(USER));
-            }
-        } catch (final UserPrincipalNotFoundException ignored) {
-            // Without a service user, root runs the service and keeps the file.
-        }
+    /** Returns a view that never changes the target of a symbolic link. */
+    static PosixFileAttributeView view(final Path path) {
+        return Files.getFileAttributeView(
+                path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
     }
 }

@@ -10,6 +10,7 @@ import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.MemberSettings;
 import io.berth.wire.Identity;
 import io.berth.worker.WorkerContext;
+import io.berth.worker.load.HostMemory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -171,5 +172,38 @@ class SetUpCommandTest {
                 "0=192.0.2.9:20150,1=192.0.2.2:7000,2=192.0.2.3:20150",
                 MemberSettings.load(member).ingress());
         assertEquals("192.0.2.9:20151", new HostSettings(member).stored("berth.http.address"));
+    }
+
+    @Test
+    void shouldAdmitWorkersToTheEventStoreInBothDirections() {
+        final String output = run(0, "node init --open --nodes 127.0.0.1");
+
+        assertTrue(output.contains("TCP 20150 nodes, workers, front ends"), output);
+        assertTrue(
+                output.contains("UDP " + SetUpCommand.ephemeralPorts() + " nodes, workers"),
+                output);
+    }
+
+    @Test
+    void shouldOfferMemoryThatTheHostHasAndOnlyWarnAboutMore() {
+        final String join = "worker join w --nodes 127.0.0.1";
+        run(0, join);
+        assertEquals(
+                HostMemory.ofThisHost().offerMb(),
+                WorkerContext.load(file()).processes().memoryMb());
+
+        assertTrue(run(0, join + " --update --memory 16777216").contains("this host has only"));
+        assertTrue(run(0, join).contains("memory for sandboxes: 16777216 MB"));
+    }
+
+    @Test
+    void shouldKeepTheModeOfASettingsFileThatItUpdates() throws IOException {
+        run(0, "worker join w --nodes 127.0.0.1");
+        Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-r-----"));
+
+        run(0, "worker join w --nodes 127.0.0.1 --zone 1");
+
+        assertEquals(
+                "rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
     }
 }
