@@ -12,19 +12,22 @@ import io.berth.ops.UserError;
 import io.berth.ops.doctor.Doctor;
 import io.berth.ops.doctor.DoctorReport;
 import io.berth.ops.doctor.EventStoreChecks;
+import io.berth.ops.doctor.Finding;
 import io.berth.ops.doctor.Host;
 import io.berth.ops.doctor.Level;
+import io.berth.ops.doctor.ServiceDoctor;
 import io.berth.ops.doctor.Wanted;
 import io.berth.ops.doctor.WorkerChecks;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.Machine;
-import io.berth.worker.WorkerContext;
 import io.berth.worker.WorkerStartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,7 +39,7 @@ import picocli.CommandLine.Option;
             "Each check prints ok, warning (a node runs, but slower or with more jitter) or fail (a node does not "
                     + "start, or not as its profile intends), with the value found, the recommended value and how to set it. The"
                     + " command reads /proc and /sys, tests the node's disk for a second, and changes nothing. For a worker, it "
-                    + "starts one sandbox.",
+                    + "starts one sandbox. Started by root, it checks settings in /etc/berth as the user berth.",
             "Exits with 1 if a check fails. See docs/low-latency.md and docs/isolation.md for the settings."
         })
 public final class DoctorCommand extends ReportingCommand {
@@ -96,17 +99,35 @@ public final class DoctorCommand extends ReportingCommand {
         try {
             final EventStoreSettings settings =
                     EventStoreSettings.load(config, line -> out.println(config + ": " + line));
-            return new Doctor(new Host(Path.of("/")))
-                    .examine(new Wanted(NodeNeeds.of(settings.member()), true))
-                    .with(EventStoreChecks.of(settings.member(), settings.node()));
+            return ofNode(
+                    new Wanted(NodeNeeds.of(settings.member()), true),
+                    () -> EventStoreChecks.of(settings.member(), settings.node()));
         } catch (final NodeStartException ex) {
             throw new UserError("--config: " + ex.getMessage(), ex);
         }
     }
 
     private DoctorReport ofHost() {
-        final DoctorReport report = new Doctor(new Host(Path.of("/"))).examine(wanted());
-        return config == null && profile == null ? report.with(WorkerChecks.ofDefaults()) : report;
+        final DoctorReport report = ofNode(wanted(), List::of);
+        return config == null && profile == null ? report.with(WorkerChecks.ofHost()) : report;
+    }
+
+    private DoctorReport ofNode(final Wanted wanted, final Supplier<List<Finding>> more) {
+        final Supplier<List<Finding>> checks =
+                () ->
+                        new Doctor(new Host(Path.of("/")))
+                                .examine(wanted)
+                                .with(more.get())
+                                .findings();
+        return new DoctorReport(
+                wanted,
+                config == null
+                        ? checks.get()
+                        : ServiceDoctor.examine(
+                                config,
+                                wanted.needs().nodeDir().resolve("cluster"),
+                                checks,
+                                profile == null ? List.of() : List.of("--profile", profile)));
     }
 
     /** Checks only the file, because the environment may hold both node and worker settings. */
@@ -124,7 +145,7 @@ public final class DoctorCommand extends ReportingCommand {
                 directory == null && profile == null,
                 "--dir and --profile apply to a node, but --config is a worker's");
         try {
-            return new DoctorReport(null, WorkerChecks.of(WorkerContext.load(config).processes()));
+            return new DoctorReport(null, WorkerChecks.of(config));
         } catch (final WorkerStartException ex) {
             throw new UserError("--config: " + ex.getMessage(), ex);
         }

@@ -28,6 +28,10 @@ public record Finding(String check, Level level, String found, String wanted, St
         return new Finding(name, level, found, wanted, how);
     }
 
+    Finding atMostWarning() {
+        return level == Level.FAIL ? warning(found, wanted, how).of(check) : this;
+    }
+
     public String toLine() {
         final StringBuilder line = new StringBuilder();
         line.append(String.format("%-8s%-16s%s", Choices.nameOf(level), check, found));

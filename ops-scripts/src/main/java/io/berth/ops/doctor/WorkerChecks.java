@@ -4,45 +4,101 @@ import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
 import io.berth.isolation.IsolationSettings;
 import io.berth.isolation.Launchers;
+import io.berth.ops.install.ServiceUser;
+import io.berth.worker.WorkerContext;
+import io.berth.worker.WorkerStartException;
+import io.berth.worker.load.HostMemory;
 import io.berth.worker.process.ProcessSettings;
 import io.berth.worker.runtime.Interpreter;
 import io.berth.worker.runtime.Offer;
 import io.berth.worker.runtime.RuntimeSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** Tests on this machine, as this user, whether a worker can run functions in processes. */
+/** Tests whether a worker can run functions in processes. */
 public final class WorkerChecks {
     private WorkerChecks() {}
 
-    /** Runs the checks for a worker with these settings. */
-    public static List<Finding> of(final ProcessSettings settings) {
-        return examine(settings, Level.FAIL);
+    /** Runs the checks for the worker with this settings file. */
+    public static List<Finding> of(final Path config) {
+        final WorkerContext worker = WorkerContext.load(config);
+        return ServiceDoctor.examine(
+                config, worker.processes().directory(), () -> of(worker), List.of());
     }
 
-    /** Runs the checks with default settings. Problems only warn, as there may be no worker. */
-    public static List<Finding> ofDefaults() {
+    private static List<Finding> of(final WorkerContext worker) {
+        final ProcessSettings settings = worker.processes();
+        final List<Finding> findings = examine(settings);
+        if (!settings.runtimes().offers().isEmpty()) {
+            findings.add(writable(settings.directory(), Level.FAIL).of("sandbox files"));
+        }
+        final Path logs = worker.functionLogDir().toAbsolutePath();
+        findings.add(writable(logs, Level.WARNING).of("function logs"));
+        findings.add(writable(logs.resolve("..").normalize(), Level.WARNING).of("usage file"));
+        final HostMemory host = HostMemory.ofThisHost();
+        findings.add(
+                host.shortage(settings.memoryMb())
+                        .map(
+                                text ->
+                                        Finding.warning(
+                                                text,
+                                                "",
+                                                "berth.worker.memory.mb=" + host.offerMb()))
+                        .orElse(
+                                Finding.ok(
+                                        "%s of %s MB"
+                                                .formatted(settings.memoryMb(), host.totalMb())))
+                        .of("sandbox memory"));
+        return findings;
+    }
+
+    private static Finding writable(final Path directory, final Level level) {
+        final Path existing = Path.of(DiskChecks.existing(new Host(Path.of("/")), directory));
+        return Files.isDirectory(existing) && Files.isWritable(existing)
+                ? Finding.ok(directory + " can be written")
+                : new Finding(
+                        "",
+                        level,
+                        existing + " is not a writable directory",
+                        directory + " can be created and written by the worker's user",
+                        "'berth worker repair' as root, or chown");
+    }
+
+    /**
+     * Checks the installed worker, or else one with default settings. Problems only warn, because
+     * the host may need no worker.
+     */
+    public static List<Finding> ofHost() {
+        List<Finding> findings;
+        try {
+            findings = of(ServiceUser.SETTINGS.resolve("worker.properties"));
+        } catch (final WorkerStartException noneForThisUser) {
+            findings = ofDefaults();
+        }
+        return findings.stream().map(Finding::atMostWarning).toList();
+    }
+
+    private static List<Finding> ofDefaults() {
         return examine(
                 ProcessSettings.read(
                         new ProcessProperties(new Properties(), Map.of(), new Properties()),
-                        Path.of("")),
-                Level.WARNING);
+                        Path.of("")));
     }
 
-    private static List<Finding> examine(final ProcessSettings settings, final Level worst) {
-        final List<Finding> findings = new ArrayList<>(isolation(settings.isolation(), worst));
+    private static List<Finding> examine(final ProcessSettings settings) {
+        final List<Finding> findings = new ArrayList<>(isolation(settings.isolation()));
         for (final FunctionRuntime runtime : RuntimeSettings.INTERPRETED) {
-            findings.add(
-                    runtime(runtime, settings.runtimes(), worst).of("runtime " + runtime.text()));
+            findings.add(runtime(runtime, settings.runtimes()).of("runtime " + runtime.text()));
         }
         return findings;
     }
 
-    private static List<Finding> isolation(final IsolationSettings settings, final Level worst) {
+    private static List<Finding> isolation(final IsolationSettings settings) {
         try {
             return Launchers.examine(settings).stream()
                     .map(
@@ -58,7 +114,7 @@ public final class WorkerChecks {
             return List.of(
                     new Finding(
                             "isolation",
-                            worst,
+                            Level.FAIL,
                             none.getMessage(),
                             "a launcher that works",
                             "docs/isolation.md"));
@@ -66,8 +122,7 @@ public final class WorkerChecks {
     }
 
     /** Runs each interpreter, whereas a starting worker only reads their versions from files. */
-    private static Finding runtime(
-            final FunctionRuntime runtime, final RuntimeSettings settings, final Level worst) {
+    private static Finding runtime(final FunctionRuntime runtime, final RuntimeSettings settings) {
         final Offer offer = settings.offers().get(runtime);
         if (offer == null) {
             return Finding.ok("not offered: such functions go to other workers");
@@ -76,7 +131,7 @@ public final class WorkerChecks {
         try {
             usual = Interpreter.find(runtime, offer.defaults());
         } catch (final IOException broken) {
-            return broken(runtime, broken, worst);
+            return broken(runtime, broken, Level.FAIL);
         }
         final List<String> others = new ArrayList<>();
         for (final Map.Entry<String, List<Path>> version : offer.versions().entrySet()) {

@@ -66,4 +66,15 @@ class WorkerChecksTest {
                                 directory + "/report.json"));
         return said.toString(UTF_8);
     }
+
+    @Test
+    void shouldFailIfTheSandboxDirectoryCannotBeCreated() throws IOException {
+        final String output =
+                doctor(
+                        "berth.worker.isolation=plain\nberth.worker.sandbox.dir="
+                                + directory.resolve("keys/sandboxes"));
+
+        assertTrue(
+                output.contains("\nfail    sandbox files") && output.contains("\nexit 1"), output);
+    }
 }
