@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The Debian package, unpacked in a directory, and the programs that a test runs beside it. */
@@ -89,5 +91,15 @@ final class Installation implements AutoCloseable {
         started.forEach(Process::destroy);
         Await.until(Duration.ofSeconds(40), () -> started.stream().noneMatch(Process::isAlive));
         started.stream().filter(Process::isAlive).forEach(Installation::kill);
+    }
+
+    static void assertHas(final String text, final String... patterns) {
+        Stream.of(patterns).forEach(pattern -> find(pattern, text));
+    }
+
+    static String find(final String pattern, final String text) {
+        final Matcher found = Pattern.compile(pattern).matcher(text);
+        assertTrue(found.find(), () -> "no " + pattern + " in:\n" + text);
+        return found.group();
     }
 }

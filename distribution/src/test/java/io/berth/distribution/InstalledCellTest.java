@@ -1,5 +1,7 @@
 package io.berth.distribution;
 
+import static io.berth.distribution.Installation.assertHas;
+import static io.berth.distribution.Installation.find;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cell from the package, by the steps of docs/install.md, watched by a real Prometheus. */
+/** Runs the unpacked package without root, and monitors the cluster with a real Prometheus. */
 @Tag("long")
 @Timeout(900)
 class InstalledCellTest {
@@ -273,15 +274,5 @@ class InstalledCellTest {
         } catch (final IOException ex) {
             return ex.toString();
         }
-    }
-
-    private static void assertHas(final String text, final String... patterns) {
-        Stream.of(patterns).forEach(pattern -> find(pattern, text));
-    }
-
-    private static String find(final String pattern, final String text) {
-        final Matcher found = Pattern.compile(pattern).matcher(text);
-        assertTrue(found.find(), () -> "no " + pattern + " in:\n" + text);
-        return found.group();
     }
 }
