@@ -23,7 +23,7 @@ final class RouteOptions {
             names = "--api",
             paramLabel = "KIND",
             description =
-                    "The kind of API whose rules match all routes of the site: rest or http (default: unchanged; for a new site, rest with --format 1.0 and otherwise http).")
+                    "The kind of API whose rules match all routes of the site: rest or http (default: unchanged; for a new site, rest with --format 1.0 and otherwise the stricter result of both).")
     private String api;
 
     @Mixin private AuthOptions auth;
@@ -46,7 +46,9 @@ final class RouteOptions {
             if (!site.routes().isEmpty()) {
                 return site.api();
             }
-            return route.format() == PayloadFormat.V1 ? ApiKind.REST : ApiKind.HTTP;
+            // The rules of HTTP APIs alone would open paths that the same commands protected in
+            // release 0.3.
+            return route.format() == PayloadFormat.V1 ? ApiKind.REST : ApiKind.UNKNOWN;
         }
 
         HttpRoute replacing(final HttpRoute old) {

@@ -51,18 +51,18 @@ class SiteEditorTest {
 
     @Test
     void shouldTakeTheKindOfApiFromTheFirstRouteUnlessItIsGiven() {
-        assertEquals(ApiKind.HTTP, add("GET /a web").after().api());
-        assertEquals(ApiKind.HTTP, add("GET /b web", "--format", "1.0").after().api());
+        assertEquals(ApiKind.UNKNOWN, add("GET /a web").after().api());
+        assertEquals(ApiKind.UNKNOWN, add("GET /b web", "--format", "1.0").after().api());
         add("GET /a web", "--api", "REST");
         assertEquals(ApiKind.REST, editor.find(SHOP).api());
-        assertEquals("berth: the site's kind of API changes from http to rest", told());
+        assertEquals("berth: the site's kind of API changes from unknown to rest", told());
         editor.delete(SHOP, null);
         assertEquals(ApiKind.REST, add("GET /b web", "--format", "1.0").after().api());
     }
 
     @Test
     void shouldWarnIfAPublicRouteTakesRequestsFromAProtectedDirectory() {
-        add("ANY /admin/{proxy+} web", "--auth", "iam");
+        add("ANY /admin/{proxy+} web", "--auth", "iam", "--api", "http");
         add("GET /admin/help/{page} web");
         add("GET /{user} web");
         assertEquals("", told());
