@@ -54,7 +54,7 @@
     <!-- The command line. -->
     <picocli.version>4.7.7</picocli.version>
     <!-- JSON of the commands that measure or report. -->
-    <jackson.version>2.19.2</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <!-- The code of functions: the JDK's zip classes know neither modes nor links. -->
     <compress.version>1.28.0</compress.version>
     <!-- Metrics: the model and text format of Prometheus's own client; its instruments would be on the path of calls. -->
@@ -62,7 +62,7 @@
     <!-- HTTP of Runtime API and front end: trailers, back pressure, thousands of connections on one thread. -->
     <netty.version>4.2.21.Final</netty.version>
     <!-- The web console shows the manual, which is written in Markdown. -->
-    <commonmark.version>0.24.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <!-- The event store's state: sorted keys on disk, with checkpoints whose cost does not grow with the backlog. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <!-- Empty for the jar with the native libraries of all platforms. The profile "linux-x86-64" saves 60 MB. -->
@@ -80,7 +80,7 @@
     <!-- Plots of the day simulator: draws PNG and SVG without a screen, without a service or another language. -->
     <xchart.version>3.8.8</xchart.version>
     <!-- Tests: runner, properties, architecture rules. -->
-    <junit.version>5.13.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
     <!-- Tests: unpacks the classes of released versions, which gzip would not fit into the limit for tracked files. -->
@@ -161,7 +161,12 @@
         <type>pom</type><scope>import</scope>
       </dependency>
       <!-- ArchUnit and AWS's SDK ask for different versions. -->
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.20</version></dependency>
+      <!-- These uncompress the records of Kafka, whose client asks for older versions. -->
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.14.1</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-1</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>

@@ -30,6 +30,6 @@
     <!-- The SDK's smallest HTTP client. The two excluded above bring twenty jars and a second version of Netty. -->
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
     <!-- Silences those libraries, whose failures appear in a mapping's state instead. -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.17</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>
   </dependencies>
 </project>

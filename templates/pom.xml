@@ -13,6 +13,6 @@
     <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId></dependency>
     <!-- Templates: its parser gives tags, aliases and line numbers, and creates no objects. -->
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>2.10</version></dependency>
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.2</version></dependency>
   </dependencies>
 </project>
