@@ -2,7 +2,6 @@ package io.berth.ops.local;
 
 import io.berth.client.ClusterHandle;
 import io.berth.code.FileTrees;
-import io.berth.front.BerthFrontEnd;
 import io.berth.node.control.LocalControl;
 import io.berth.node.control.NodeControl;
 import io.berth.ops.Await;
@@ -94,7 +93,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                 processes(
                         names(LocalEventStore.PREFIX, description.eventPorts().size()),
                         context.eventJvmOptions(),
-                        LocalEventStore.MAIN,
+                        context.eventMain(),
                         LocalEventStore.FILE);
         frontEnds =
                 new LocalFrontEnds(
@@ -105,7 +104,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                                         LocalFrontEnds.PREFIX,
                                         LocalFrontEnds.count(directory, context.frontEnds())),
                                 context.frontEndJvmOptions(),
-                                BerthFrontEnd.class.getName(),
+                                context.frontEndMain(),
                                 LocalFrontEnds.FILE));
     }
 

@@ -1,5 +1,6 @@
 package io.berth.ops.local;
 
+import io.berth.front.BerthFrontEnd;
 import io.berth.ops.UserError;
 import io.berth.storage.PrivateFiles;
 import io.berth.wire.LabelText;
@@ -51,6 +52,8 @@ public final class LocalClusterContext {
 
     private String nodeMain = "io.berth.node.BerthNode";
     private String workerMain = "io.berth.worker.BerthWorker";
+    private String frontEndMain = BerthFrontEnd.class.getName();
+    private String eventMain = LocalEventStore.MAIN;
     private int nodes = 3;
     private int workers = 3;
 
@@ -222,6 +225,26 @@ public final class LocalClusterContext {
 
     public String workerMain() {
         return workerMain;
+    }
+
+    /**
+     * Replaces the main class of every process, like {@link #nodeMain(String)}, and adds a JVM
+     * option for it.
+     */
+    public LocalClusterContext everyMain(final String className, final String jvmOption) {
+        frontEndMain = className;
+        eventMain = className;
+        List.of(nodeJvmOptions, workerJvmOptions, frontEndJvmOptions, eventJvmOptions)
+                .forEach(options -> options.add(jvmOption));
+        return nodeMain(className).workerMain(className);
+    }
+
+    String frontEndMain() {
+        return frontEndMain;
+    }
+
+    String eventMain() {
+        return eventMain;
     }
 
     public LocalClusterContext nodeJvmOption(final String option) {

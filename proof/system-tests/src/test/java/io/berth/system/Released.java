@@ -76,6 +76,10 @@ record Released(String name, String commit, int level) {
         return all().stream().skip(1).toList();
     }
 
+    static Released newest() {
+        return all().get(all().size() - 1);
+    }
+
     static Released ofCommit(final String commit) {
         return all().stream().filter(one -> one.commit.equals(commit)).findFirst().orElseThrow();
     }
@@ -93,6 +97,11 @@ record Released(String name, String commit, int level) {
     /** Has the workers of a cluster run this release, until {@link ReleasedProcess#update}. */
     LocalClusterContext runWorkers(final LocalClusterContext context) {
         return context.workerMain(ReleasedProcess.class.getName()).workerJvmOption(jvmOption());
+    }
+
+    /** Has every process of a cluster run this release, until {@link ReleasedProcess#update}. */
+    LocalClusterContext runAll(final LocalClusterContext context) {
+        return context.everyMain(ReleasedProcess.class.getName(), jvmOption());
     }
 
     private String jvmOption() {

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The main class of a node or worker that runs a release. After {@link #update} the process runs
- * this version from its next start.
+ * The main class of a process that runs a release. After {@link #update} the process runs this
+ * version from its next start.
  */
 public final class ReleasedProcess {
     /** The system property that names the release by its commit. */
@@ -18,7 +18,7 @@ public final class ReleasedProcess {
     private ReleasedProcess() {}
 
     /**
-     * @param args the path of {@code node.properties} or {@code worker.properties}.
+     * @param args the path of the settings file, whose name gives the kind of process.
      */
     public static void main(final String... args) throws Exception {
         final Path properties = Path.of(args[0]);
@@ -27,11 +27,15 @@ public final class ReleasedProcess {
                         ? ReleasedProcess.class.getClassLoader()
                         : Released.ofCommit(System.getProperty(COMMIT))
                                 .load(properties.getParent());
-        final boolean isNode = properties.endsWith("node.properties");
+        final String main =
+                switch (properties.getFileName().toString()) {
+                    case "node.properties" -> "io.berth.node.BerthNode";
+                    case "worker.properties" -> "io.berth.worker.BerthWorker";
+                    case "events.properties" -> "io.berth.events.member.BerthEventStore";
+                    default -> "io.berth.front.BerthFrontEnd";
+                };
         Thread.currentThread().setContextClassLoader(loader);
-        loader.loadClass(isNode ? "io.berth.node.BerthNode" : "io.berth.worker.BerthWorker")
-                .getMethod("main", String[].class)
-                .invoke(null, (Object) args);
+        loader.loadClass(main).getMethod("main", String[].class).invoke(null, (Object) args);
     }
 
     /**
@@ -43,5 +47,10 @@ public final class ReleasedProcess {
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    /** Has the process in this directory run the release again from its next start. */
+    static void rollBack(final Path directory) throws IOException {
+        Files.delete(directory.resolve(UPDATED));
     }
 }

@@ -97,7 +97,7 @@ public final class StoreMembers {
     /**
      * Returns whether all members have digests at some log positions in common, and agree on those.
      */
-    boolean haveOneState() {
+    public boolean haveOneState() {
         try {
             final List<Map<String, Long>> all = new ArrayList<>();
             for (final String address : IngressEndpoints.addresses(client.endpoints())) {
