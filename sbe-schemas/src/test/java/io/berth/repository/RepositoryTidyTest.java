@@ -29,7 +29,7 @@ class RepositoryTidyTest {
 
     private static final Set<String> NOT_TRACKED =
             Set.of(".git", ".berth", "target", "node_modules");
-    private static final Pattern BINARY = Pattern.compile(".*\\.(gz|xz|zip|jar|png|hlog)");
+    private static final Pattern BINARY = Pattern.compile(".*\\.(gz|xz|zip|jar|png|hlog|cbor)");
 
     private record Rule(String complaint, Pattern pattern) {}
 
