@@ -69,6 +69,7 @@ class BenchHeartCommandTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '"',
             value = {
                 "--sizes=99          | size 99 out of 100 to 1000000",
                 "--sizes=2m          | size 2000000 out of 100 to 1000000",
