@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Finds the route for a request, in a time that does not grow with the number of other routes. At
@@ -14,6 +15,10 @@ import java.util.Map;
  */
 public final class RouteTree {
     private final Node root = new Node();
+
+    /** The same routes in lower case, as frameworks such as Express see them. */
+    private final Node caselessRoot = new Node();
+
     private final ApiKind api;
     private final boolean isPublic;
     private Leaf fallback;
@@ -43,7 +48,7 @@ public final class RouteTree {
         private Node parameter;
         private Node greedy;
 
-        Node child(final String segment) {
+        Node child(final String segment, final UnaryOperator<String> spelling) {
             if (PathPattern.isGreedy(segment)) {
                 greedy = greedy == null ? new Node() : greedy;
                 return greedy;
@@ -52,7 +57,8 @@ public final class RouteTree {
                 parameter = parameter == null ? new Node() : parameter;
                 return parameter;
             }
-            return byText.computeIfAbsent(Spellings.decoded(segment), first -> new Node());
+            return byText.computeIfAbsent(
+                    spelling.apply(Spellings.decoded(segment)), first -> new Node());
         }
 
         Leaf leaf(final String method) {
@@ -75,10 +81,15 @@ public final class RouteTree {
             }
             final List<String> pattern = PathPattern.segments(route.path());
             Node node = root;
+            Node caseless = caselessRoot;
             for (final String segment : pattern) {
-                node = node.child(segment);
+                node = node.child(segment, UnaryOperator.identity());
+                caseless = caseless.child(segment, RouteTree::lowerCase);
             }
-            node.byMethod.put(route.method(), new Leaf(route, pattern));
+            final Leaf leaf = new Leaf(route, pattern);
+            node.byMethod.put(route.method(), leaf);
+            caseless.byMethod.merge(
+                    route.method(), leaf, (first, next) -> first.route.isPublic() ? next : first);
         }
     }
 
@@ -109,10 +120,18 @@ public final class RouteTree {
         final String upperCase = method.toUpperCase(Locale.ROOT);
         final List<Leaf> own = candidates(method, path);
         for (final RequestPath reading : path.readings()) {
-            // An authorizer may distinguish paths and methods, so these can mislead even the right
-            // one.
+            // An authorizer may distinguish paths and methods, so these can mislead it too.
             final boolean isDisguised = reading.hasDotSegments() || !upperCase.equals(method);
-            for (final Leaf other : candidates(upperCase, reading)) {
+            final List<Leaf> others = candidates(upperCase, reading);
+            final List<String> caseless =
+                    reading.segments().stream().map(RouteTree::lowerCase).toList();
+            for (final Leaf other : candidates(caselessRoot, upperCase, reading, caseless)) {
+                // A site whose routes differ only in case relies on the difference.
+                if (!other.route.path().equalsIgnoreCase(matched.path())) {
+                    others.add(other);
+                }
+            }
+            for (final Leaf other : others) {
                 final boolean isEnforced =
                         !isDisguised
                                 && own.contains(other)
@@ -127,31 +146,38 @@ public final class RouteTree {
 
     /** Returns the routes that may claim a request, the preferred one first. Some may repeat. */
     private List<Leaf> candidates(final String method, final RequestPath path) {
-        final Walk walk =
-                new Walk(
-                        method,
-                        path.segments(),
-                        path.hasTrailingSlash() || path.segments().isEmpty());
+        return candidates(root, method, path, path.segments());
+    }
+
+    private List<Leaf> candidates(
+            final Node tree,
+            final String method,
+            final RequestPath path,
+            final List<String> segments) {
+        final Walk walk = new Walk(method, segments, path.hasTrailingSlash() || segments.isEmpty());
         final List<Leaf> found = new ArrayList<>(3);
         if (api != ApiKind.HTTP) {
-            addOrDefault(found, walk.find(root, 0, Search.ALL));
+            addOrDefault(found, walk.find(tree, 0, Search.ALL));
         }
         if (api != ApiKind.REST) {
-            final Leaf full = walk.find(root, 0, Search.FULL);
+            final Leaf full = walk.find(tree, 0, Search.FULL);
             if (full != null && path.hasTrailingSlash()) {
-                // API Gateway gives such a path only to a greedy route, but many frameworks ignore
-                // the
-                // slash. Both routes therefore claim it, unless the greedy one is more general.
-                final Leaf greedy = walk.find(root, 0, Search.GREEDY);
+                // API Gateway gives such a path only to a greedy route, but many frameworks
+                // ignore the slash. Both routes claim it, unless the greedy one is more general.
+                final Leaf greedy = walk.find(tree, 0, Search.GREEDY);
                 if (greedy != null
                         && (greedy.pattern.size() > full.pattern.size()
-                                || walk.find(root, 0, Search.ALL) != full)) {
+                                || walk.find(tree, 0, Search.ALL) != full)) {
                     found.add(greedy);
                 }
             }
-            addOrDefault(found, full == null ? walk.find(root, 0, Search.GREEDY) : full);
+            addOrDefault(found, full == null ? walk.find(tree, 0, Search.GREEDY) : full);
         }
         return found;
+    }
+
+    private static String lowerCase(final String text) {
+        return text.toLowerCase(Locale.ROOT);
     }
 
     private void addOrDefault(final List<Leaf> found, final Leaf leaf) {

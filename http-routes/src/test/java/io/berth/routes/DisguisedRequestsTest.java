@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Comparator;
@@ -89,6 +90,30 @@ class DisguisedRequestsTest {
             }
         }
         assertTrue(checked > SEEDS, "only " + checked + " protected requests were served");
+    }
+
+    @ParameterizedTest
+    @EnumSource(ApiKind.class)
+    void shouldNotGiveAProtectedPathInAnotherCaseToAPublicCatchAll(final ApiKind api) {
+        final HttpRoute open = route("ANY", "/{proxy+}", Authorizer.PUBLIC);
+        final HttpRoute admin = route("GET", "/admin", Authorizer.IAM);
+        final HttpRoute other = route("GET", "/Admin", Authorizer.PUBLIC);
+        final Site site =
+                Site.empty("a")
+                        .withApi(api)
+                        .withRoutes(
+                                List.of(
+                                        open,
+                                        other,
+                                        admin,
+                                        route("GET", "/myKeys/{id}", Authorizer.IAM)));
+
+        assertNull(served(site, "GET", "/ADMIN"));
+        assertNull(served(site, "GET", "/%61DMIN"));
+        assertNull(served(site, "GET", "/mykeys/1"));
+        assertEquals(admin, served(site, "GET", "/admin"));
+        assertEquals(other, served(site, "GET", "/Admin"));
+        assertEquals(open, served(site, "GET", "/BOOKS"));
     }
 
     @Test
