@@ -466,10 +466,8 @@ public final class BerthNode implements AutoCloseable {
         }
 
         private void endLateCandidate() {
-            log.accept(
-                    "stalled as a candidate until its votes expired: this node exits and must be"
-                            + " restarted");
-            terminationHook.run();
+            log.accept("stalled as a candidate until its votes expired: restarting");
+            restartHook.run();
         }
 
         /** Configures a consensus module that shares the driver's thread and runs it when idle. */

@@ -19,6 +19,8 @@ import io.berth.ops.local.Signal;
 import io.berth.ops.local.Supervisor;
 import io.berth.proof.load.ClientLoadTarget;
 import io.berth.worker.history.ProcessKey;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ public class Harness implements AutoCloseable {
     private static final Duration KEEP_ALIVE = Duration.ofHours(24);
     private static final Duration START_UP = Duration.ofMillis(50);
     private static final int MEMORY_MB = 64;
+    private static final int QUOTED_LINES = 5;
     private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(60);
 
     private final Consumer<String> steps;
@@ -247,9 +250,31 @@ public class Harness implements AutoCloseable {
         failIfClosed();
         if (!holds) {
             throw new CheckFailed(
-                    "waited %d s for %s; nodes: %s"
-                            .formatted(limit.toSeconds(), what.get(), cluster.views()));
+                    "waited %d s for %s; nodes: %s%s"
+                            .formatted(
+                                    limit.toSeconds(),
+                                    what.get(),
+                                    cluster.views(),
+                                    unexpectedExits()));
         }
+    }
+
+    /** Quotes the logs of nodes that exited, since a temporary cluster's logs are deleted. */
+    private String unexpectedExits() {
+        final StringBuilder text = new StringBuilder();
+        for (final LocalProcess node : cluster.nodes()) {
+            if (!node.isRunning() && !node.isMeantToBeDown()) {
+                text.append("; ").append(node.name()).append(" exited: ");
+                try {
+                    final List<String> lines = Files.readAllLines(node.logFile());
+                    text.append(
+                            lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size()));
+                } catch (final IOException unreadable) {
+                    text.append(unreadable);
+                }
+            }
+        }
+        return text.toString();
     }
 
     /** Sleeps for {@code time}. Throws {@link CheckFailed} if the harness is closed meanwhile. */

@@ -1,0 +1,65 @@
+package io.berth.system;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.aeron.AeronCounters;
+import io.aeron.cluster.ElectionState;
+import io.berth.ops.cluster.NodeView;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.Signal;
+import io.berth.proof.harness.Harness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A candidate can stall while it writes its vote to a busy disk. No supervisor runs here. */
+@Tag("long")
+class StalledCandidateTest {
+    /** Longer than 16 election timeouts, for which a vote is valid. */
+    private static final Duration STALL = Duration.ofMillis(8_200);
+
+    @Test
+    void shouldElectALeaderAfterTheCandidateStalledUntilItsVotesExpired() throws IOException {
+        try (Harness harness = new Harness(step -> {})) {
+            final LocalCluster cluster =
+                    harness.start(
+                            new LocalClusterContext()
+                                    .nodes(3)
+                                    .workers(1)
+                                    .nodeProperty("berth.failover.election.timeout", "500ms"));
+            harness.awaitHealthy();
+            final NodeView leader = harness.leader();
+            final List<LocalProcess> followers = new ArrayList<>(cluster.nodes());
+            harness.strike(Signal.KILL, followers.remove(leader.node()));
+            final AtomicReference<LocalProcess> candidate = new AtomicReference<>();
+            harness.await(
+                    "a candidate",
+                    () -> {
+                        followers.stream()
+                                .filter(StalledCandidateTest::isCandidate)
+                                .forEach(candidate::set);
+                        return candidate.get() != null;
+                    });
+
+            harness.strike(Signal.STOP, candidate.get());
+            harness.pass(STALL);
+            harness.strike(Signal.CONT, candidate.get());
+
+            harness.awaitLeaderAfter(leader.term());
+            final String log = Files.readString(candidate.get().logFile());
+            assertTrue(log.contains("its votes expired"), log);
+        }
+    }
+
+    private static boolean isCandidate(final LocalProcess node) {
+        return node.counter(AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID)
+                == ElectionState.CANDIDATE_BALLOT.code();
+    }
+}
