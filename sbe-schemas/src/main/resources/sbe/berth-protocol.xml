@@ -42,6 +42,7 @@
       <choice name="mayBook" description="the placement may last: a booking; from feature level 2 on">3</choice>
       <choice name="outlivesClient" description="a run that has begun goes on when the grace of its client ends; from feature level 2 on">4</choice>
       <choice name="holdsCalls" description="the client keeps no more requests open than it has had calls waiting; from feature level 3 on">5</choice>
+      <choice name="followsAdvice" description="the client holds no more slots than SlotAdvice names, so the request never waits for CPU; from feature level 4 on">6</choice>
     </set>
     <enum name="RejectReason" encodingType="uint8" description="Why the balancer said no; part of the contract">
       <validValue name="NONE" description="no rejection">0</validValue>
@@ -155,6 +156,11 @@
       <validValue name="PROVISIONED" description="its function keeps so many">2</validValue>
       <validValue name="EXPECTED" description="the keep-alive policy expected a call">3</validValue>
       <validValue name="REBALANCE" sinceVersion="3" description="its function ran on an overloaded or slow worker">4</validValue>
+    </enum>
+    <enum name="HandoverStep" encodingType="uint8" sinceVersion="4" description="A step of a handover">
+      <validValue name="BEGIN" description="bookings outlast a deployment or drain, for at most 15 s">0</validValue>
+      <validValue name="PREPARE" description="start sandboxes of the current deployment">1</validValue>
+      <validValue name="END" description="revoke the bookings that have outlasted a deployment or drain">2</validValue>
     </enum>
     <enum name="StopCause" encodingType="uint8" sinceVersion="2" description="Why a sandbox went">
       <validValue name="NONE" description="not known">0</validValue>
@@ -284,6 +290,20 @@
     <field name="clientId" id="1" type="uint64" description="client id issued by the log"/>
     <field name="calls" id="2" type="uint32" description="how many"/>
   </sbe:message>
+  <sbe:message name="Demand" id="10" sinceVersion="4" description="The work that a client has for some functions; answered with one SlotAdvice each">
+    <group name="functions" id="1" dimensionType="groupOfAtMost24" description="one entry for each function">
+      <field name="functionId" id="2" type="uint64" description="function id"/>
+      <field name="callsPerSecond" id="3" type="uint32" description="arrival rate"/>
+      <field name="running" id="4" type="uint32" description="calls that have a slot"/>
+      <field name="backlog" id="5" type="uint32" description="calls that wait for a slot"/>
+      <field name="backlogWithoutMayWait" id="6" type="uint32" description="the part of the backlog that counts against concurrency limits"/>
+      <field name="throttled" id="7" type="uint32" description="calls that the client has rejected at a limit since its previous report"/>
+      <field name="meanRunUs" id="8" type="uint32" description="mean duration in recent results; 0: there is none"/>
+      <field name="shortestRunUs" id="9" type="uint32" description="shortest duration in recent results"/>
+      <field name="transitUs" id="10" type="uint32" description="mean time from a Run to its Result, without the duration"/>
+      <field name="stalledUs" id="11" type="uint32" description="time since a call last began or ended, if any is running"/>
+    </group>
+  </sbe:message>
 
   <!-- balancer to client: 21 to 39 -->
   <sbe:message name="ClientWelcome" id="21" description="Answers ClientHello">
@@ -404,6 +424,19 @@
     <field name="retryAfterNs" id="2" type="int64" description="after this one call may be tried"/>
     <field name="freeBytes" id="3" type="int64" description="on the leader's disk"/>
     <field name="reason" id="4" type="RejectReason" description="DISK_LOW"/>
+  </sbe:message>
+  <sbe:message name="SlotAdvice" id="33" sinceVersion="4" description="How many slots a client should hold for a function; not numbered, because the next Demand replaces a lost one">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="functionId" id="2" type="uint64" description="function id"/>
+    <field name="limitOwnerId" id="3" type="uint64" description="tenant index or function id that owns the limit"/>
+    <field name="slots" id="4" type="uint32" description="most placements and open requests together; 0: no advice, so send requests as at feature level 3"/>
+    <field name="admitted" id="5" type="uint32" description="this client's part of the limit"/>
+    <field name="limitAllowed" id="6" type="uint32" description="size of the limit"/>
+    <field name="maxPayloadLength" id="7" type="uint32" description="longest payload that the cluster accepts"/>
+    <field name="causeCurrent" id="8" type="uint32" description="use of what cause names"/>
+    <field name="causeAllowed" id="9" type="uint32" description="maximum of what cause names"/>
+    <field name="limitKind" id="10" type="RejectReason" description="the function's tightest concurrency limit"/>
+    <field name="cause" id="11" type="RejectReason" description="what a backlog waits for"/>
   </sbe:message>
   <sbe:message name="SessionUse" id="32" sinceVersion="2" description="Who holds the sessions: answers QueryStatus, before the StatusReply; not numbered, so that who does not know it misses nothing">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
@@ -856,6 +889,13 @@
     <field name="mode" id="2" type="BookingMode" description="AUTO in a new function"/>
     <data name="tenant" id="3" type="varString" description="name of the tenant"/>
     <data name="name" id="4" type="varString" description="name of the function"/>
+  </sbe:message>
+  <sbe:message name="Handover" id="281" sinceVersion="4" description="Starts new sandboxes before traffic moves; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="sandboxes" id="2" type="uint16" description="for PREPARE, how many sandboxes the function should have"/>
+    <field name="step" id="3" type="HandoverStep" description="what to do"/>
+    <data name="tenant" id="4" type="varString" description="name of the tenant"/>
+    <data name="name" id="5" type="varString" description="name of the function or version"/>
   </sbe:message>
   <sbe:message name="SetPerSandbox" id="280" sinceVersion="2" description="Sets how many calls a sandbox of a function takes at once; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>

@@ -562,6 +562,12 @@
       <field name="document" id="7" type="Sha256Words" description="digest of its document; all 0: none"/>
     </group>
   </sbe:message>
+  <sbe:message name="FunctionHandovers" id="55" sinceVersion="4" description="The functions that are in a handover">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the function"/>
+      <field name="inHandover" id="3" type="int32" description="1: a handover lasts until moveAtNs in FunctionLoads"/>
+    </group>
+  </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>
     <field name="structuralDigest" id="2" type="uint64" description="over the state"/>

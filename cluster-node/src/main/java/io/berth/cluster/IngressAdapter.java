@@ -11,6 +11,7 @@ import io.berth.schemas.protocol.ChangeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeCellEpochDecoder;
 import io.berth.schemas.protocol.DescribeTenantDocumentDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
+import io.berth.schemas.protocol.HandoverDecoder;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.ListHeldCallsDecoder;
@@ -174,6 +175,7 @@ public final class IngressAdapter {
                 || templateId == ForgetWorkerDecoder.TEMPLATE_ID
                 || templateId == SetBookingsDecoder.TEMPLATE_ID
                 || templateId == SetPerSandboxDecoder.TEMPLATE_ID
+                || templateId == HandoverDecoder.TEMPLATE_ID
                 || templateId == SetLeaseDecoder.TEMPLATE_ID
                 || templateId == SetMaxPayloadDecoder.TEMPLATE_ID
                 || templateId >= ChangeFunctionDecoder.TEMPLATE_ID

@@ -14,6 +14,7 @@ import io.berth.placement.message.OperatorRequests.DescribePolicy;
 import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.OperatorRequests.EvacuateZone;
 import io.berth.placement.message.OperatorRequests.ForgetWorker;
+import io.berth.placement.message.OperatorRequests.Handover;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.ListFunctions;
 import io.berth.placement.message.OperatorRequests.ListHeldCalls;
@@ -52,6 +53,7 @@ import io.berth.schemas.protocol.DrainWorkerDecoder;
 import io.berth.schemas.protocol.EvacuateZoneDecoder;
 import io.berth.schemas.protocol.ForgetWorkerDecoder;
 import io.berth.schemas.protocol.FunctionAction;
+import io.berth.schemas.protocol.HandoverDecoder;
 import io.berth.schemas.protocol.InitialiseCellDecoder;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.ListFunctionsDecoder;
@@ -113,6 +115,7 @@ final class OperatorDecoder extends IngressDecoder {
             case RaiseCellEpochDecoder.TEMPLATE_ID -> read(of(new RaiseCellEpochDecoder()));
             case DescribeCellEpochDecoder.TEMPLATE_ID -> read(of(new DescribeCellEpochDecoder()));
             case SetBookingsDecoder.TEMPLATE_ID -> read(of(new SetBookingsDecoder()));
+            case HandoverDecoder.TEMPLATE_ID -> read(of(new HandoverDecoder()));
             case SetPerSandboxDecoder.TEMPLATE_ID -> read(of(new SetPerSandboxDecoder()));
             case SetMaxPayloadDecoder.TEMPLATE_ID -> read(of(new SetMaxPayloadDecoder()));
             case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
@@ -285,6 +288,16 @@ final class OperatorDecoder extends IngressDecoder {
         isSound = m.mode().value() <= BookingMode.OFF.value();
         return new SetBookings(
                 session, m.correlationId(), text(m::getTenant), text(m::getName), m.mode());
+    }
+
+    private Handover read(final HandoverDecoder m) {
+        return new Handover(
+                session,
+                m.correlationId(),
+                text(m::getTenant),
+                text(m::getName),
+                m.step(),
+                m.sandboxes());
     }
 
     private SetPerSandbox read(final SetPerSandboxDecoder m) {

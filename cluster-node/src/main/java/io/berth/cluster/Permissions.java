@@ -10,6 +10,7 @@ import io.berth.placement.message.OperatorPages.FunctionPage;
 import io.berth.placement.message.OperatorPages.HeldCallsPage;
 import io.berth.placement.message.OperatorPages.InvocationPage;
 import io.berth.placement.message.OperatorPages.TenantPage;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.BookingUseDecoder;
 import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.CancelInvocationDecoder;
@@ -19,12 +20,14 @@ import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.ClientResyncDecoder;
 import io.berth.schemas.protocol.CreateFunctionDecoder;
 import io.berth.schemas.protocol.DeleteFunctionDecoder;
+import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.DeployFunctionDecoder;
 import io.berth.schemas.protocol.DescribeFunctionDecoder;
 import io.berth.schemas.protocol.DescribeInvocationDecoder;
 import io.berth.schemas.protocol.DescribePolicyDecoder;
 import io.berth.schemas.protocol.DescribeTenantDocumentDecoder;
 import io.berth.schemas.protocol.ExplainDecoder;
+import io.berth.schemas.protocol.HandoverDecoder;
 import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.KeyRole;
@@ -105,6 +108,12 @@ final class Permissions {
                     ExplainDecoder.TEMPLATE_ID,
                     DescribePolicyDecoder.TEMPLATE_ID ->
                     calls;
+            case DemandDecoder.TEMPLATE_ID -> calls && heart.featureLevel() >= FeatureLevel.DEMAND;
+            case HandoverDecoder.TEMPLATE_ID ->
+                    owns
+                            && heart.featureLevel() >= FeatureLevel.DEMAND
+                            && isSound()
+                            && has(grant, as(new HandoverDecoder()).tenant());
             case InvokeDecoder.TEMPLATE_ID ->
                     calls
                             && length >= BODY + InvokeDecoder.BLOCK_LENGTH

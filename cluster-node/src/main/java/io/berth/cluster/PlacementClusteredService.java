@@ -14,6 +14,7 @@ import io.berth.placement.PlacementOutput;
 import io.berth.placement.StateMachine;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.CallJournal;
+import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +62,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private Outbox outbox;
     private EgressPublisher publisher;
     private CallHolder holder;
+    private DemandAdapter demand;
     private AccessControl access;
     private SessionRoster roster;
     private StoragePolicyAdapter storagePolicy;
@@ -140,6 +142,7 @@ public final class PlacementClusteredService implements ClusteredService {
         storagePolicy = new StoragePolicyAdapter(storage, publisher);
         heart = heartFactory.apply(publisher);
         journal = heart.keepJournal();
+        demand = new DemandAdapter(journal.demand(), sessions, this::mayCall);
         nodeMessages =
                 new NodeMessages(
                         publisher,
@@ -232,6 +235,11 @@ public final class PlacementClusteredService implements ClusteredService {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        if (demand.accepts(buffer, offset, length, heart.featureLevel())) {
+            heart.commands().nodeMessage(timestamp, sessionId, DemandDecoder.TEMPLATE_ID);
+            demand.onDemand(sessionId, buffer, offset);
+            return;
+        }
         final int templateId =
                 storagePolicy.onMessage(sessionId, buffer, offset, length)
                         ? SetStoragePolicyDecoder.TEMPLATE_ID
@@ -250,6 +258,11 @@ public final class PlacementClusteredService implements ClusteredService {
             heart.commands().nodeMessage(timestamp, sessionId, templateId);
         }
         levelOfNextTerm();
+    }
+
+    private boolean mayCall(final long sessionId, final long functionId) {
+        final String tenant = heart.tenantOfFunction(functionId);
+        return tenant != null && access.sees(sessionId, tenant);
     }
 
     @Override
@@ -285,6 +298,7 @@ public final class PlacementClusteredService implements ClusteredService {
             leadership.onTerm(leadershipTermId, leaderMemberId, timestamp);
             publisher.onNewTerm(leadershipTermId);
             holder.onNewTerm(leadershipTermId);
+            demand.onNewTerm(leadershipTermId);
             roster.onNewTerm(leadershipTermId);
             if (isLeftOut()) {
                 heart.commands()

@@ -1,11 +1,13 @@
 package io.berth.node;
 
 import io.berth.metrics.Samples;
+import io.berth.placement.demand.FunctionDemand;
 import io.berth.placement.view.CellOverview;
 import io.berth.placement.view.CellOverview.Latency;
 import io.berth.placement.view.CpuFigures;
 import io.berth.wire.CpuLoad;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 
 /** Converts a {@link CellOverview} to metrics. Sum them over all nodes for cluster totals. */
@@ -146,11 +148,36 @@ final class CellMetrics {
                         (long) fleet.slow(),
                         "faulty",
                         (long) fleet.faulty()));
+        cell.demand().forEach(demand -> addDemand(samples, demand));
         for (final CellOverview.WorkerUse worker : cell.workers()) {
             if (worker.cpu().cores() > 0) {
                 addWorker(samples, worker.cpu(), "worker", worker.name());
             }
         }
+    }
+
+    private static void addDemand(final Samples samples, final FunctionDemand demand) {
+        final String[] labels = {"tenant", demand.tenant(), "function", demand.name()};
+        samples.add(
+                "berth_function_demand_cores",
+                "Cores that the arriving calls need",
+                demand.cores(),
+                labels);
+        samples.add(
+                "berth_function_wanted_slots",
+                "Slots that the arriving and waiting calls need",
+                demand.wantedSlots(),
+                labels);
+        samples.add(
+                "berth_function_advised_slots",
+                "Slots that the function should have",
+                demand.slots(),
+                "tenant",
+                demand.tenant(),
+                "function",
+                demand.name(),
+                "capped_by",
+                demand.cappedBy().name().toLowerCase(Locale.ROOT));
     }
 
     private static void addWorker(

@@ -76,7 +76,7 @@ public final class Bookings {
     }
 
     /** Whether the settings of the function allow bookings. */
-    boolean areAllowed(final int function) {
+    public boolean areAllowed(final int function) {
         final BookingMode mode = mode(function);
         return mode == BookingMode.AUTO
                 ? state.functions.get(function, FunctionTable.TIMEOUT_NS) <= MAX_TIMEOUT_NS

@@ -10,7 +10,7 @@ import io.berth.schemas.protocol.RejectReason;
  * Enforces concurrency limits (rule 38): the tenant's limit, a function's reserved concurrency
  * (both guarantee and maximum), and the tenant's unreserved pool. Maintains the necessary totals.
  */
-final class ConcurrencyLimits {
+public final class ConcurrencyLimits {
     private static final long NONE_RESERVED = PlacementCommands.FunctionSettings.NONE_RESERVED;
 
     private final PlacementState state;
@@ -30,7 +30,7 @@ final class ConcurrencyLimits {
     }
 
     /** Returns the limit that denies the function another slot, or NONE. */
-    RejectReason blocking(final int function) {
+    public RejectReason blocking(final int function) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         if (isDisabled(function)) {
             return RejectReason.FUNCTION_DISABLED;
@@ -63,6 +63,15 @@ final class ConcurrencyLimits {
                 || functions.get(function, FunctionTable.BOOKED) > 0 && !holdsCalls) {
             return RejectReason.NONE;
         }
+        return limitThatLeaves(function, left);
+    }
+
+    /** Returns the limit that leaves the function the fewest slots. */
+    public RejectReason tightest(final int function) {
+        return limitThatLeaves(function, Math.min(ofTenant(function), ofFunction(function)));
+    }
+
+    private RejectReason limitThatLeaves(final int function, final long left) {
         if (ofTenant(function) == left) {
             return RejectReason.TENANT_CONCURRENCY;
         }
@@ -72,7 +81,7 @@ final class ConcurrencyLimits {
     }
 
     /** Returns how many slots the function could get now if no other function took any. */
-    long grantable(final int function) {
+    public long grantable(final int function) {
         final long ofTenant = ofTenant(function);
         final long ofFunction = ofFunction(function);
         final long least = ofTenant < ofFunction ? ofTenant : ofFunction;
@@ -99,7 +108,7 @@ final class ConcurrencyLimits {
                 + functions.get(base, FunctionTable.VERSIONS_IN_FLIGHT);
     }
 
-    private int ending(final int function) {
+    public int ending(final int function) {
         final int base = functions.baseOf(function);
         return functions.get(base, FunctionTable.ENDING)
                 + functions.get(base, FunctionTable.VERSIONS_ENDING);
@@ -140,7 +149,7 @@ final class ConcurrencyLimits {
     // ---- details of a limit, for reporting
 
     /** Returns the tenant index or function ID that owns the limit, or 0 for other reasons. */
-    long owner(final int function, final RejectReason limit) {
+    public long owner(final int function, final RejectReason limit) {
         switch (limit) {
             case TENANT_CONCURRENCY:
             case UNRESERVED_CONCURRENCY:
@@ -170,7 +179,7 @@ final class ConcurrencyLimits {
     }
 
     /** Returns the number of slots that the limit allows, never negative. */
-    long allowed(final int function, final RejectReason limit) {
+    public long allowed(final int function, final RejectReason limit) {
         switch (limit) {
             case TENANT_CONCURRENCY:
                 return tenants.get(
@@ -194,7 +203,7 @@ final class ConcurrencyLimits {
     }
 
     /** Returns whether the function is disabled by a reserved concurrency of 0. */
-    boolean isDisabled(final int function) {
+    public boolean isDisabled(final int function) {
         return functions.get(function, FunctionTable.DELETED) == 0
                 && functions.get(function, FunctionTable.RESERVED_CONCURRENCY) == 0;
     }

@@ -12,7 +12,8 @@ import io.berth.wire.InvokeFlags;
 
 /**
  * Decides whether calls wait for running sandboxes instead of getting another sandbox on a worker
- * whose CPUs are saturated (rule 57), where more processes would not raise throughput.
+ * whose CPUs are saturated (rule 57), where more processes would not raise throughput. It applies
+ * only to requests whose client does not follow the advice of rule 62.
  *
  * <p>Because measurements may be wrong, a wait also ends when the function's calls stop completing
  * or its queue grows long.
@@ -192,9 +193,13 @@ final class CpuGate {
 
     /**
      * Returns whether a request may be held for CPU. A bookable request of a release 0.2 client may
-     * not, because it stays queued even after a booking has served its call.
+     * not, because it stays queued even after a booking has served its call. Nor may one that
+     * follows advice, because its calls have already waited in the client.
      */
     private static boolean isPatient(final int flags) {
+        if ((flags & InvokeFlags.FOLLOWS_ADVICE) != 0) {
+            return false;
+        }
         return (flags & InvokeFlags.MAY_BOOK) == 0
                 || (flags & (InvokeFlags.MAY_WAIT | InvokeFlags.HOLDS_CALLS)) != 0;
     }

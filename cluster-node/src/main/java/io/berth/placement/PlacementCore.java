@@ -10,7 +10,7 @@ public final class PlacementCore {
     final PlacementOutput output;
     final SimulatedPolicies simulated;
     final StepBudget steps = new StepBudget();
-    final ConcurrencyLimits limits = new ConcurrencyLimits(state);
+    public final ConcurrencyLimits limits = new ConcurrencyLimits(state);
     final ScaleUpBudget scaleUp = new ScaleUpBudget(this);
     public final StartFailures startFailures = new StartFailures(this);
     public final WorkerCommands commands;
@@ -54,6 +54,7 @@ public final class PlacementCore {
     public final WorkerLoads loads = new WorkerLoads(this);
     final CpuGate cpuGate = new CpuGate(this);
     public final Rebalancer rebalancer = new Rebalancer(this);
+    public final HandoverRules handovers = new HandoverRules(this);
     final FairShares shares = new FairShares(this);
     final TenantQuotas quotas = new TenantQuotas(this);
     public PlacementObserver observer = PlacementObserver.NONE;

@@ -50,4 +50,7 @@ public interface PlacementObserver {
 
     /** Called before a finished invocation's record is freed. */
     default void ended(final int invocation, final InvocationState end) {}
+
+    /** A client has itself rejected this many calls at a limit (rule 63). */
+    default void throttled(final int function, final RejectReason limit, final long calls) {}
 }

@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.placement.demand.DemandBoard;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.snapshot.SnapshotException;
@@ -134,6 +135,11 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     @Override
     public CallJournal keepJournal() {
         return new CallJournal(core, entries);
+    }
+
+    /** Returns an empty board for a simulation that keeps no journal. */
+    public DemandBoard newDemandBoard() {
+        return new DemandBoard(core);
     }
 
     @Override

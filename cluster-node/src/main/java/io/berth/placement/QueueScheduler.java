@@ -544,6 +544,7 @@ final class QueueScheduler {
     // ---- time
 
     void onFunctionTimer(final int function) {
+        core.handovers.onTimer(function);
         core.functionService.stopFormer(function);
         core.recalls.endUnwanted(function);
         core.quotas.trim(function);

@@ -121,8 +121,13 @@ public final class Rebalancer {
                 && functions.get(function, FunctionTable.STARTING)
                                 + functions.get(function, FunctionTable.EVICTIONS)
                                 + functions.get(function, FunctionTable.DELETED)
+                                + functions.get(function, FunctionTable.IN_HANDOVER)
                         == 0
-                && core.quotas.admits(function)
+                && mayStartInBackground(function);
+    }
+
+    boolean mayStartInBackground(final int function) {
+        return core.quotas.admits(function)
                 && core.steps.areLeft()
                 && !core.capacity.isContended()
                 && !core.startFailures.isBackingOff(function)

@@ -531,8 +531,9 @@ final class Recalls {
         while (booking != NONE) {
             if (!isOff
                     && !core.limits.isExceeded(ofFunction)
-                    && !core.sandboxes.isFormer(
-                            invocations.get(booking, InvocationTable.SANDBOX))) {
+                    && (core.handovers.isUnderWay(ofFunction)
+                            || !core.sandboxes.isFormer(
+                                    invocations.get(booking, InvocationTable.SANDBOX)))) {
                 return;
             }
             if (!core.steps.areLeft()) {

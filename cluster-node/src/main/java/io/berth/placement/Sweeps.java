@@ -137,7 +137,8 @@ final class Sweeps {
             core.sandboxes.unpark(sandbox);
         }
         if (state.isConnected(worker)
-                && (!state.isInUse(worker) || core.sandboxes.isStale(sandbox))) {
+                && (!state.isInUse(worker) || core.sandboxes.isStale(sandbox))
+                && !core.handovers.spares(sandbox)) {
             core.recalls.endOn(sandbox);
         }
         if (isToGo(worker, sandbox, what)) {

@@ -160,7 +160,7 @@ public final class WaitReason {
         return currentOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
     }
 
-    long currentOf(final int function, final RejectReason cause) {
+    public long currentOf(final int function, final RejectReason cause) {
         switch (cause) {
             case START_FAILED:
                 return functions.get(function, FunctionTable.FAILED_STARTS);
@@ -180,7 +180,7 @@ public final class WaitReason {
         return allowedOf(state.invocations.get(invocation, InvocationTable.FUNCTION), cause);
     }
 
-    long allowedOf(final int function, final RejectReason cause) {
+    public long allowedOf(final int function, final RejectReason cause) {
         switch (cause) {
             case SCALE_UP_RATE:
                 return core.scaleUp.size(function);

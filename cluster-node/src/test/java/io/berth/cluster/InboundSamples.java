@@ -16,6 +16,8 @@ import io.berth.schemas.protocol.DescribePolicyEncoder;
 import io.berth.schemas.protocol.DrainWorkerEncoder;
 import io.berth.schemas.protocol.EvacuateZoneEncoder;
 import io.berth.schemas.protocol.ForgetWorkerEncoder;
+import io.berth.schemas.protocol.HandoverEncoder;
+import io.berth.schemas.protocol.HandoverStep;
 import io.berth.schemas.protocol.HeldCallsEncoder;
 import io.berth.schemas.protocol.InitialiseCellEncoder;
 import io.berth.schemas.protocol.InvokeEncoder;
@@ -252,6 +254,16 @@ final class InboundSamples {
                                 .wrapAndApplyHeader(buffer(), 0, HEADER)
                                 .correlationId(1)
                                 .perSandbox(8)
+                                .tenant("t")
+                                .name("f")));
+        samples.put(
+                "handover",
+                bytes(
+                        new HandoverEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .correlationId(1)
+                                .sandboxes(2)
+                                .step(HandoverStep.PREPARE)
                                 .tenant("t")
                                 .name("f")));
         samples.put(

@@ -273,6 +273,8 @@ class IngressAdapterTest {
 
     @Test
     void shouldNotTakeFlagsThatAreNotDefined() {
+        assertFlagsAreKnown(7);
+        adapter.featureLevel(3);
         assertFlagsAreKnown(6);
         adapter.featureLevel(2);
         assertFlagsAreKnown(5);

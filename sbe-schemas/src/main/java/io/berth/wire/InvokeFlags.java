@@ -10,6 +10,7 @@ public final class InvokeFlags {
     public static final int MAY_BOOK = InvokeFlagsEncoder.mayBook((short) 0, true);
     public static final int OUTLIVES_CLIENT = InvokeFlagsEncoder.outlivesClient((short) 0, true);
     public static final int HOLDS_CALLS = InvokeFlagsEncoder.holdsCalls((short) 0, true);
+    public static final int FOLLOWS_ADVICE = InvokeFlagsEncoder.followsAdvice((short) 0, true);
 
     private static final int FIRST_FLAGS = MAY_WAIT | SAFE_TO_REPEAT | PREVIOUS_ENDED;
     private static final int SECOND_FLAGS = FIRST_FLAGS | MAY_BOOK | OUTLIVES_CLIENT;
@@ -21,6 +22,8 @@ public final class InvokeFlags {
         if (featureLevel < 2) {
             return FIRST_FLAGS;
         }
-        return featureLevel < 3 ? SECOND_FLAGS : SECOND_FLAGS | HOLDS_CALLS;
+        return SECOND_FLAGS
+                | (featureLevel < 3 ? 0 : HOLDS_CALLS)
+                | (featureLevel < 4 ? 0 : FOLLOWS_ADVICE);
     }
 }

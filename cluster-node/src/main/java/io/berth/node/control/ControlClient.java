@@ -52,6 +52,7 @@ public final class ControlClient implements NodeControl {
     public static CellOverview readOverview(final byte[] json) throws IOException {
         final ObjectNode cell = ControlJson.read(json, ObjectNode.class);
         cell.putIfAbsent("load", cell.pojoNode(CellOverview.FleetLoad.UNKNOWN));
+        cell.putIfAbsent("demand", cell.arrayNode());
         for (final JsonNode worker : cell.path("workers")) {
             if (worker instanceof ObjectNode fields) {
                 fields.putIfAbsent("cpu", cell.pojoNode(CpuFigures.UNKNOWN));

@@ -8,8 +8,10 @@ import io.berth.control.ControlRoute;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStatus;
+import io.berth.placement.demand.FunctionDemand;
 import io.berth.placement.view.TenantOverview;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Serves a tenant's overview to its owner. Only the leader has the statistics and responds. */
@@ -22,7 +24,13 @@ public final class TenantRoute implements ControlRoute {
     /**
      * @param timeMs the time of the overview, on the leader's monotonic clock.
      */
-    record Answer(int leader, long term, int nodes, long timeMs, TenantOverview tenant) {}
+    record Answer(
+            int leader,
+            long term,
+            int nodes,
+            long timeMs,
+            TenantOverview tenant,
+            List<FunctionDemand> demand) {}
 
     public TenantRoute(final NodeConfiguration configuration, final ServiceWindow service) {
         this.configuration = configuration;
@@ -47,6 +55,7 @@ public final class TenantRoute implements ControlRoute {
                                                 status.leadershipTermId(),
                                                 configuration.members().size(),
                                                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                                                journal.tenant(tenant).overview(function)))));
+                                                journal.tenant(tenant).overview(function),
+                                                journal.tenant(tenant).demandOf(function)))));
     }
 }

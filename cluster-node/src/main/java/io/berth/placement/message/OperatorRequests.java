@@ -8,6 +8,7 @@ import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.SettingsColumns;
 import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.HandoverStep;
 import io.berth.schemas.protocol.RejectReason;
 
 /** Messages from operators to the state machine. */
@@ -48,6 +49,25 @@ public final class OperatorRequests {
             log.digest.add(mode == null ? -1 : mode.value());
             if (!log.core.epochs.refuses(sessionId, correlationId)) {
                 log.core.operators.setBookings(sessionId, correlationId, tenant, name, mode);
+            }
+        }
+    }
+
+    /** Takes one step of a handover (rule 64). */
+    public record Handover(
+            long sessionId,
+            long correlationId,
+            String tenant,
+            String name,
+            HandoverStep step,
+            int sandboxes)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(140, timestampNs).add(sessionId).add(correlationId).add(tenant).add(name);
+            log.digest.add(step.value()).add(sandboxes);
+            if (!log.core.epochs.refuses(sessionId, correlationId)) {
+                log.core.handovers.apply(this);
             }
         }
     }

@@ -9,6 +9,9 @@ public final class FeatureLevel {
     /** The feature level of release 0.1. */
     public static final int FIRST = 1;
 
+    /** The level from which clients report their demand, and functions have handovers. */
+    public static final int DEMAND = 4;
+
     /** The highest level that this release supports; new clusters start with it. */
     public static final int NEWEST = 4;
 

@@ -58,6 +58,11 @@ public final class FleetCpu {
         return meanSpeed;
     }
 
+    /** The tenants that hold a slot. */
+    public int activeTenants() {
+        return activeTenants;
+    }
+
     /** Active workers that report a fault of their host. */
     public int faulty() {
         return faulty;

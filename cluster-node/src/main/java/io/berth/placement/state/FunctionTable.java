@@ -2,6 +2,7 @@ package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.BookingFunctionsEncoder;
 import io.berth.schemas.snapshot.FunctionEncoder;
+import io.berth.schemas.snapshot.FunctionHandoversEncoder;
 import io.berth.schemas.snapshot.FunctionLoadsEncoder;
 
 /** Functions, their settings, counts, queue and sandboxes. */
@@ -287,6 +288,13 @@ public final class FunctionTable extends RecordTable {
     static final IntColumn IDLE_PREVIOUS = ROW.index("idlePrevious");
 
     static final IntColumn IDLE_NEXT = ROW.index("idleNext");
+
+    static {
+        ROW.sinceLevel(FeatureLevel.DEMAND, new FunctionHandoversEncoder());
+    }
+
+    /** 1 during a handover, which ends at {@link #MOVE_AT_NS} at the latest. */
+    public static final IntColumn IN_HANDOVER = ROW.bits("inHandover", 1);
 
     FunctionTable() {
         super(ROW);

@@ -8,6 +8,7 @@ import io.berth.placement.PlacementCore;
 import io.berth.placement.PlacementObserver;
 import io.berth.placement.WaitLedger;
 import io.berth.placement.WaitLedger.Reading;
+import io.berth.placement.demand.DemandBoard;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
@@ -53,6 +54,7 @@ public final class CallJournal {
 
     private final SandboxNote[] sandboxes = new SandboxNote[NOTES];
     private final WaitLedger ledger;
+    private final DemandBoard demand;
 
     /** Parallel to {@link #open}: taken when a call is queued, and when it becomes a booking. */
     private final Reading[] callReadings = new Reading[NOTES];
@@ -78,6 +80,7 @@ public final class CallJournal {
         Arrays.setAll(open, i -> new CallNote());
         Arrays.setAll(sandboxes, i -> new SandboxNote());
         ledger = new WaitLedger(core);
+        demand = new DemandBoard(core);
         Arrays.setAll(callReadings, i -> new Reading());
         Arrays.setAll(startReadings, i -> new Reading());
         core.observer = new Recorder();
@@ -109,7 +112,7 @@ public final class CallJournal {
 
     /** Returns a copy of the counters, which any thread may read. */
     public CellOverview overview() {
-        return new OverviewMaker(core).make(totals, tallies, ledger);
+        return new OverviewMaker(core, demand).make(totals, tallies, ledger);
     }
 
     /** Returns a view that lists workers and functions. */
@@ -117,9 +120,13 @@ public final class CallJournal {
         return directory;
     }
 
+    public DemandBoard demand() {
+        return demand;
+    }
+
     /** Returns a view of the tenant, even if the cluster does not know that tenant. */
     public TenantView tenant(final String name) {
-        return new TenantView(core, tallies, ledger, name);
+        return new TenantView(core, tallies, ledger, demand, name);
     }
 
     /** Returns the invocation's note, if any. Notes are valid until the next log entry. */
@@ -523,6 +530,15 @@ public final class CallJournal {
                     tally.runNs += sumNs;
                     tally.runBuckets[CallTotals.Durations.bucketOf(sumNs / runs)] += runs;
                 }
+            }
+        }
+
+        @Override
+        public void throttled(final int function, final RejectReason limit, final long calls) {
+            totals.refusals[limit.ordinal()] += calls;
+            final Tally tally = tallies.find(state.functionId(function));
+            if (tally != null) {
+                tally.refused += calls;
             }
         }
 

@@ -1,5 +1,6 @@
 package io.berth.placement.view;
 
+import io.berth.placement.demand.FunctionDemand;
 import io.berth.schemas.protocol.WorkerState;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ public record CellOverview(
         List<FunctionUse> functions,
         List<TenantUse> tenants,
         List<WorkerUse> workers,
-        FleetLoad load) {
+        FleetLoad load,
+        List<FunctionDemand> demand) {
 
     /** A histogram: each duration is in the first bucket whose bound it does not exceed. */
     public record Latency(long[] counts, long sumUs) {

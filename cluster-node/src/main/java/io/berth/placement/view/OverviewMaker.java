@@ -1,7 +1,11 @@
 package io.berth.placement.view;
 
+import static io.berth.placement.state.RecordTable.NONE;
+
 import io.berth.placement.PlacementCore;
 import io.berth.placement.WaitLedger;
+import io.berth.placement.demand.DemandBoard;
+import io.berth.placement.demand.FunctionDemand;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
@@ -23,6 +27,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Copies a {@link CellOverview} out of the state, between two entries. */
@@ -55,22 +60,27 @@ final class OverviewMaker {
 
     private final PlacementCore core;
     private final PlacementState state;
+    private final DemandBoard board;
 
-    OverviewMaker(final PlacementCore core) {
+    OverviewMaker(final PlacementCore core, final DemandBoard board) {
+        this.board = board;
         this.core = core;
         state = core.state;
     }
 
     CellOverview make(
             final CallTotals totals, final FunctionTallies tallies, final WaitLedger waits) {
+        final List<FunctionDemand> demand = new ArrayList<>();
         final List<FunctionUse> functions = new ArrayList<>();
         final Map<String, TenantUse> tenants = new TreeMap<>();
         for (final FunctionTallies.Tally tally : tallies.all) {
             final int function = tallies.indexOf(tally);
             if (function != RecordTable.NONE) {
+                final int owner = state.functions.get(function, FunctionTable.TENANT);
                 final TenantUse tenant =
-                        tenant(state.functions.get(function, FunctionTable.TENANT));
-                tenants.put(tenant.name(), tenant);
+                        tenants.computeIfAbsent(
+                                state.tenants.get(owner, TenantTable.NAME), name -> tenant(owner));
+                Optional.ofNullable(board.describe(function)).ifPresent(demand::add);
                 functions.add(function(tenant.name(), function, tally, waits));
             }
         }
@@ -91,7 +101,7 @@ final class OverviewMaker {
         final CellTable cell = state.cell;
         return new CellOverview(
                 state.nowNs(),
-                cell.get(CellTable.QUEUED),
+                cell.get(CellTable.QUEUED) + board.heldCalls(NONE, false),
                 cell.get(CellTable.IN_FLIGHT),
                 state.functions.size(),
                 state.clients.size(),
@@ -108,7 +118,8 @@ final class OverviewMaker {
                 functions,
                 new ArrayList<>(tenants.values()),
                 workers(),
-                load(waits));
+                load(waits),
+                demand);
     }
 
     private static <E extends Enum<E>> Map<String, Long> counts(
@@ -139,7 +150,7 @@ final class OverviewMaker {
                 table.isReserved(function)
                         ? table.get(function, FunctionTable.RESERVED_CONCURRENCY)
                         : -1,
-                table.get(function, FunctionTable.QUEUED),
+                table.get(function, FunctionTable.QUEUED) + board.heldFor(function, false),
                 table.get(function, FunctionTable.SANDBOXES),
                 table.perSandbox(function),
                 table.get(function, FunctionTable.FAILED_STARTS),
@@ -147,7 +158,7 @@ final class OverviewMaker {
                 tally.runNs,
                 tally.cold,
                 tally.refused,
-                waits.queuedFor(function, RejectReason.NO_CPU),
+                waits.queuedFor(function, RejectReason.NO_CPU) + board.heldFor(function, true),
                 waits.queuedFor(function, RejectReason.NO_START_SLOT));
     }
 
@@ -157,7 +168,7 @@ final class OverviewMaker {
                 table.get(tenant, TenantTable.NAME),
                 table.get(tenant, TenantTable.IN_FLIGHT),
                 table.get(tenant, TenantTable.CONCURRENCY_LIMIT),
-                table.get(tenant, TenantTable.QUEUED));
+                table.get(tenant, TenantTable.QUEUED) + board.heldCalls(tenant, false));
     }
 
     private FleetLoad load(final WaitLedger waits) {
@@ -184,7 +195,7 @@ final class OverviewMaker {
                 saturated,
                 slow,
                 state.cpu.faulty(),
-                waits.queuedFor(RejectReason.NO_CPU),
+                waits.queuedFor(RejectReason.NO_CPU) + board.heldCalls(NONE, true),
                 waits.queuedFor(RejectReason.NO_START_SLOT));
     }
 

@@ -4,6 +4,8 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.PlacementCore;
 import io.berth.placement.WaitLedger;
+import io.berth.placement.demand.DemandBoard;
+import io.berth.placement.demand.FunctionDemand;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.IndexList;
 import io.berth.placement.state.IntColumn;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,6 +50,7 @@ public final class TenantView {
     private final FunctionTable functions;
     private final FunctionTallies tallies;
     private final WaitLedger waits;
+    private final DemandBoard board;
     private final String name;
     private final int tenant;
 
@@ -54,7 +58,9 @@ public final class TenantView {
             final PlacementCore core,
             final FunctionTallies tallies,
             final WaitLedger waits,
+            final DemandBoard board,
             final String name) {
+        this.board = board;
         this.core = core;
         this.tallies = tallies;
         this.waits = waits;
@@ -146,7 +152,9 @@ public final class TenantView {
                 isKnown ? table.get(tenant, TenantTable.IN_FLIGHT) : 0,
                 isKnown ? table.get(tenant, TenantTable.CONCURRENCY_LIMIT) : -1,
                 isKnown ? table.get(tenant, TenantTable.RESERVED) : 0,
-                isKnown ? table.get(tenant, TenantTable.QUEUED) : 0,
+                isKnown
+                        ? table.get(tenant, TenantTable.QUEUED) + board.heldCalls(tenant, false)
+                        : 0,
                 boundsNs,
                 own.size(),
                 listed(own, named),
@@ -207,8 +215,8 @@ public final class TenantView {
                 functions.perSandbox(base),
                 functions.get(base, FunctionTable.MAX_QUEUED),
                 sum(base, FunctionTable.IN_FLIGHT),
-                sum(base, FunctionTable.QUEUED),
-                queuedFor(base, RejectReason.NO_CPU),
+                sum(base, FunctionTable.QUEUED) + held(base, false),
+                queuedFor(base, RejectReason.NO_CPU) + held(base, true),
                 queuedFor(base, RejectReason.NO_START_SLOT),
                 sum(base, FunctionTable.SANDBOXES),
                 sum(base, FunctionTable.FAILED_STARTS),
@@ -317,5 +325,22 @@ public final class TenantView {
             }
         }
         return rows;
+    }
+
+    private int held(final int base, final boolean onlyForCpu) {
+        int calls = 0;
+        for (int one = base; one != NONE; one = state.versions.nextLive(one)) {
+            calls += board.heldFor(one, onlyForCpu);
+        }
+        return calls;
+    }
+
+    /** Returns the demand for each version that a function's name, or an alias, includes. */
+    public List<FunctionDemand> demandOf(final String function) {
+        return idsOf(function).stream()
+                .flatMap(ids -> ids.byVersion().values().stream())
+                .map(id -> board.describe(state.findFunction(id)))
+                .filter(Objects::nonNull)
+                .toList();
     }
 }

@@ -73,7 +73,8 @@ class TopScreenTest {
                                 .toList(),
                         List.of(new CellOverview.TenantUse("t", 5, 5, 3)),
                         workers,
-                        load);
+                        load,
+                        List.of());
         final NodeView leader =
                 new NodeView(0, true, NodeView.LEADER, term, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 2, 2);
         screen.add(

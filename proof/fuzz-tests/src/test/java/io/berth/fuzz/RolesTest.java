@@ -12,7 +12,7 @@ class RolesTest {
     private static final String OF_ANY_TENANT =
             "PeerVersion ClientHello ClientResync ClientGoodbye Invoke Cancel Release HeldCalls"
                     + " ListFunctions ListTenants ListInvocations ListHeldCalls QueryStatus"
-                    + " DescribePolicy DescribeInvocation Explain";
+                    + " DescribePolicy DescribeInvocation Explain Demand";
     private static final String OF_CALLERS =
             OF_ANY_TENANT
                     + " ResolveFunction DescribeFunction ResolveRoute ListVersions DescribeTenantDocument";
@@ -44,7 +44,7 @@ class RolesTest {
         assertPass(
                 OF_CALLERS
                         + " CreateFunction DeleteFunction SetBookings SetPerSandbox CancelInvocation"
-                        + " ChangeFunction DeployFunction SetTenantDocument",
+                        + " ChangeFunction DeployFunction SetTenantDocument Handover",
                 AccessTarget.OWNER,
                 "t");
         assertPass(OF_ANY_TENANT + " CancelInvocation", AccessTarget.OWNER, "other");

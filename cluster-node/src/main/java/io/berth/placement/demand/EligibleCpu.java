@@ -1,0 +1,47 @@
+package io.berth.placement.demand;
+
+import io.berth.placement.PlacementCore;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.WorkerTable;
+import io.berth.wire.CpuLoad;
+
+/**
+ * The CPU of the workers that may run a function, in cores.
+ *
+ * @param cores 0 if no such worker reports its load.
+ * @param demand what the calls and starts of all functions need there.
+ * @param idle what they have measured as unused.
+ */
+record EligibleCpu(double cores, double demand, double idle) {
+    static EligibleCpu of(final PlacementCore core, final long labels) {
+        final PlacementState state = core.state;
+        double cores = 0;
+        double demand = 0;
+        long idle = 0;
+        for (int i = 0; i < state.candidates.size(); i++) {
+            final int worker = state.candidates.get(i);
+            if (state.isInUse(worker)
+                    && (labels & ~state.workers.get(worker, WorkerTable.LABELS)) == 0) {
+                // On a saturated host, a worker that uses more CPU also has more available.
+                cores +=
+                        core.loads.reports(worker)
+                                ? Math.max(
+                                        state.workers.get(worker, WorkerTable.AVAILABLE_CPU),
+                                        state.workers.get(worker, WorkerTable.CORES) / 2)
+                                : state.cpu.meanAvailable();
+                demand += core.loads.demand(worker);
+                idle += state.workers.get(worker, WorkerTable.IDLE_CPU);
+            }
+        }
+        return new EligibleCpu(
+                cores / CpuLoad.ONE, demand / CpuLoad.ONE, (double) idle / CpuLoad.ONE);
+    }
+
+    double load() {
+        return demand / cores;
+    }
+
+    boolean hasIdle() {
+        return CpuLoad.hasIdleCpu((long) (idle * CpuLoad.ONE), (long) (cores * CpuLoad.ONE));
+    }
+}

@@ -1,0 +1,23 @@
+package io.berth.placement.demand;
+
+import io.berth.schemas.protocol.RejectReason;
+
+/**
+ * The demand of all clients for a function or version, as operators see it.
+ *
+ * @param backlog the calls that wait for a slot, in clients or in the cluster.
+ * @param wantedSlots the slots that the work needs.
+ * @param slots the slots that the function should have.
+ * @param cappedBy what keeps it from the wanted slots, or NONE.
+ * @param cores the CPU that the arriving calls need.
+ */
+public record FunctionDemand(
+        String tenant,
+        String name,
+        long callsPerSecond,
+        long running,
+        long backlog,
+        long wantedSlots,
+        long slots,
+        RejectReason cappedBy,
+        double cores) {}
