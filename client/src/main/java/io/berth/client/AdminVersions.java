@@ -6,6 +6,8 @@ import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.ChangeFunctionEncoder;
 import io.berth.schemas.protocol.DeployFunctionEncoder;
 import io.berth.schemas.protocol.FunctionAction;
+import io.berth.schemas.protocol.HandoverEncoder;
+import io.berth.schemas.protocol.HandoverStep;
 import io.berth.schemas.protocol.ListVersionsEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.VersionPageDecoder;
@@ -164,6 +166,21 @@ public final class AdminVersions {
                                 .to(2, questions.buffer, message.limit());
         return (AdminReply)
                 questions.ask("deploy function", length, AdminResultDecoder.TEMPLATE_ID);
+    }
+
+    /** Takes one step of a handover, and returns how many sandboxes are not ready yet. */
+    int handover(
+            final String tenant, final String name, final HandoverStep step, final int sandboxes) {
+        return questions
+                .command(
+                        "hand over",
+                        questions
+                                .begin(new HandoverEncoder())
+                                .sandboxes(sandboxes)
+                                .step(step)
+                                .tenant(tenant)
+                                .name(name))
+                .version();
     }
 
     private AdminReply change(

@@ -492,5 +492,10 @@ public final class BerthClient implements AutoCloseable {
         public int payloadAvailable() {
             return payload.payloadAvailable();
         }
+
+        @Override
+        public boolean isAbandoned() {
+            return payload.isAbandoned();
+        }
     }
 }

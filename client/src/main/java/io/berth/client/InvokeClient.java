@@ -541,6 +541,11 @@ public final class InvokeClient implements AutoCloseable {
         }
 
         @Override
+        public boolean isAbandoned(final Object attachment) {
+            return ((PayloadSource) attachment).isAbandoned();
+        }
+
+        @Override
         public void callEnded(final CallOutcome outcome) {
             listener.onCallEnded(outcome);
         }

@@ -27,6 +27,14 @@ public interface PayloadSource {
         return payloadLength();
     }
 
+    /**
+     * Returns whether nobody awaits the result any more. Such a call is not started once it has
+     * waited a second for CPU. Called on the client's thread.
+     */
+    default boolean isAbandoned() {
+        return false;
+    }
+
     /** Wraps the array without copying it. */
     static PayloadSource of(final byte[] bytes) {
         return new ArrayPayload(bytes, bytes.length);

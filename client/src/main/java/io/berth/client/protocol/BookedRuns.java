@@ -69,12 +69,22 @@ final class BookedRuns {
         return true;
     }
 
+    /** Gives the line's idle bookings to calls whose payloads were too long for them so far. */
+    void useIdle(final long nowNs, final Line line) {
+        Call call = line.next(nowNs);
+        while (call != null && begin(nowNs, line, call)) {
+            call = line.next(nowNs);
+        }
+    }
+
     /** Reuses or releases a booking whose run has finished. The caller is notified afterwards. */
     void onResult(final long nowNs, final RequestSlot slot) {
         if (slot.loggedEnd != null || slot.call.cancelRequested) {
             sender.free(slot, true); // the booking ends with this run, or has already ended
         } else if (keepsAnotherWaiting(nowNs, slot.line)) {
             sender.free(slot, false); // the slot's next request ends the booking (rule 12)
+        } else if (slot.line.window.hasSurplus(nowNs) && core.session.isReady()) {
+            sender.cancelOpen(nowNs, slot);
         } else {
             next(nowNs, slot);
         }
@@ -208,6 +218,7 @@ final class BookedRuns {
             slot.leaveToAny(nowNs + UNUSED_NS);
             core.alarm.at(slot.call.deadlineAtNs);
             line.startAsking(slot, call);
+            slot.countAsUnplaced(true);
             sender.armResync(nowNs, slot);
         } else {
             sender.free(slot, true);
@@ -232,7 +243,7 @@ final class BookedRuns {
                 || call.line.coverOf(call).isUrgent(call.request.priority())
                 || !(call.request.mayWait() || core.session.countsHeldCalls())
                 || !call.line.isForBooking(call)
-                || core.calls.waiting() > core.settings.maxQueuedCalls()) {
+                || core.isQueueOverfull()) {
             return false;
         }
         core.calls.move(call, Call.State.HELD);
@@ -242,7 +253,7 @@ final class BookedRuns {
 
     /** Queues a held call for its own request if the open requests no longer cover it. */
     void pollHeld(final long nowNs, final Call call) {
-        if (call.line.coverOf(call).isCovered(nowNs)) {
+        if (call.line.coverOf(call).isCovered(nowNs) && call.line.isForBooking(call)) {
             core.alarm.at(nowNs + UNUSED_NS);
         } else {
             core.calls.move(call, Call.State.QUEUED);
@@ -277,6 +288,7 @@ final class BookedRuns {
             slot.call.deadlineAtNs = slot.line.bookedNs + AT_LIMIT_NS; // recalls are pending
             core.alarm.at(slot.call.deadlineAtNs);
         } else if (slot.isAsking
+                && !slot.line.window.isExceeded(nowNs)
                 && slot.cover.isOfUse(
                         nowNs - (isCounted(slot) ? COVER_NS : UNUSED_NS),
                         slot.phase() != Phase.SENT)) {

@@ -47,11 +47,17 @@ final class BookingPool {
             return null;
         }
         if (known == null && lines.size() >= mostFunctions) {
-            lines.clear(); // open calls and bookings keep their own reference to their line
+            // A line with waiting calls must still receive its advice.
+            lines.values().removeIf(other -> other.backlog() == 0);
         }
-        final Line line = new Line(call.request.zone());
+        final Line line = new Line(nowNs, call.functionId, call.request.zone());
         lines.put(call.functionId, line);
         return line;
+    }
+
+    /** Returns the function's booking queue, or null. */
+    Line find(final long functionId) {
+        return lines.get(functionId);
     }
 
     /** Returns the load record that all bookings on this worker share. */
@@ -83,16 +89,25 @@ final class BookingPool {
 
     /**
      * The idle bookings and the unplaced calls of one function in one preferred zone. Each waiting
-     * call is covered by an open request that may return a booking. When the function has no free
-     * capacity, a single request covers all of them.
+     * call is covered by an open request that may return a booking, unless the {@link SlotWindow}
+     * is full. When the function has no free capacity, a single request covers all of them.
      */
     final class Line {
         private final int zone;
 
         private final Call[] first = new Call[PRIORITIES];
         private final Call[] last = new Call[PRIORITIES];
-        private final RequestCover patient = new RequestCover(true);
-        private final RequestCover impatient = new RequestCover(false);
+        final RequestCover patient = new RequestCover(true);
+        final RequestCover impatient = new RequestCover(false);
+        final SlotWindow window = new SlotWindow();
+        final DemandMeter meter;
+        final long functionId;
+
+        long reportAtNs = Alarm.NEVER;
+        long reportedNs = Long.MIN_VALUE;
+        long reportIntervalNs = DemandReports.SHORTEST_INTERVAL_NS;
+        long newestFirstUntilNs = Long.MIN_VALUE;
+        boolean awaitsTrim;
 
         /** The CPU that one call needs, in millicores, as last reported. */
         int cpuShare;
@@ -105,10 +120,20 @@ final class BookingPool {
         private long calledNs = Alarm.NEVER;
 
         /** The longest payload that the cluster has accepted, in bytes. */
-        private int longestPayload = -1;
+        int longestPayload = -1;
 
-        private Line(final int zone) {
+        private Line(final long nowNs, final long functionId, final int zone) {
+            this.functionId = functionId;
             this.zone = zone;
+            meter = new DemandMeter(nowNs);
+        }
+
+        int backlog() {
+            return patient.waiting() + impatient.waiting();
+        }
+
+        boolean hasHeld() {
+            return patient.hasHeld() || impatient.hasHeld();
         }
 
         private boolean isInUse(final long nowNs) {
@@ -124,6 +149,7 @@ final class BookingPool {
         void called(final long nowNs) {
             isHot = calledNs != Alarm.NEVER && nowNs - calledNs <= SOON_NS;
             calledNs = nowNs;
+            meter.onCall();
         }
 
         /** Appends the call to the queue of its priority. */
@@ -205,8 +231,11 @@ final class BookingPool {
 
         /** Returns the next waiting call that can still start, or null if there is none. */
         Call next(final long nowNs) {
-            for (final Call head : first) {
-                for (Call call = head; call != null; call = call.behind) {
+            final boolean isNewestFirst = nowNs < newestFirstUntilNs;
+            for (final Call head : isNewestFirst ? last : first) {
+                for (Call call = head;
+                        call != null;
+                        call = isNewestFirst ? call.ahead : call.behind) {
                     if (nowNs < call.beginByNs && isForBooking(call)) {
                         return call;
                     }
@@ -223,7 +252,7 @@ final class BookingPool {
          * booking.
          */
         boolean wantsBooking() {
-            return isHot && lastUsed == null;
+            return (isHot || hasHeld()) && lastUsed == null;
         }
 
         RequestCover coverOf(final Call call) {
@@ -265,6 +294,18 @@ final class BookingPool {
             return null;
         }
 
+        /** Returns the held call of this cover that would be served last, or null. */
+        Call lastHeld(final RequestCover cover) {
+            for (int priority = PRIORITIES - 1; priority >= 0; priority--) {
+                for (Call call = last[priority]; call != null; call = call.ahead) {
+                    if (call.state == Call.State.HELD && coverOf(call) == cover) {
+                        return call;
+                    }
+                }
+            }
+            return null;
+        }
+
         // ---- idle bookings
 
         void addIdle(final long nowNs, final RequestSlot slot) {
@@ -272,6 +313,7 @@ final class BookingPool {
             slot.usedBefore = lastUsed;
             lastUsed = slot;
             idle++;
+            window.idle++;
         }
 
         /**
@@ -306,6 +348,7 @@ final class BookingPool {
             }
             slot.usedBefore = null;
             idle--;
+            window.idle--;
         }
     }
 }

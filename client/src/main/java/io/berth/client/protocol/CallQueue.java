@@ -9,6 +9,7 @@ final class CallQueue {
     private final ResponseHandler responses;
     private final BookedRuns booked;
     private final CallHold hold;
+    private final Backlogs backlogs;
 
     CallQueue(
             final ClientCore core,
@@ -16,13 +17,15 @@ final class CallQueue {
             final CallCompleter completer,
             final ResponseHandler responses,
             final BookedRuns booked,
-            final CallHold hold) {
+            final CallHold hold,
+            final Backlogs backlogs) {
         this.core = core;
         this.sender = sender;
         this.completer = completer;
         this.responses = responses;
         this.booked = booked;
         this.hold = hold;
+        this.backlogs = backlogs;
     }
 
     /** Opens requests for waiting calls while there are free slots. */
@@ -33,7 +36,7 @@ final class CallQueue {
             if (call == null) {
                 break;
             }
-            if (booked.hold(nowNs, call)) {
+            if (backlogs.hold(nowNs, call) || booked.hold(nowNs, call)) {
                 continue;
             }
             if (!core.slots.hasFree() && !booked.giveBack()) {
@@ -48,6 +51,9 @@ final class CallQueue {
                 hold.onBegun(nowNs);
                 core.calls.move(call, Call.State.IN_SLOT);
                 sender.open(nowNs, core.slots.takeFree(), call);
+                if (call.line != null) {
+                    core.requestNext(call.line);
+                }
             }
             started++;
         }
@@ -62,6 +68,9 @@ final class CallQueue {
     }
 
     private void endLate(final long nowNs, final Call call) {
+        if (call.line != null) {
+            backlogs.onLate(nowNs, call);
+        }
         if (hold.word().reason != EndReason.NONE && core.session.isReady()) {
             endHeld(nowNs, call);
         } else {
@@ -177,13 +186,14 @@ final class CallQueue {
                 case IN_SLOT:
                     break;
                 default:
-                    if (nowNs >= call.beginByNs) {
+                    if (nowNs >= call.beginByNs
+                            || call.state == Call.State.HELD && backlogs.isAbandoned(nowNs, call)) {
                         endLate(nowNs, call);
                     } else {
                         if (call.state == Call.State.BACKOFF && nowNs >= call.readyNs) {
                             booked.queue(nowNs, call);
                         } else if (call.state == Call.State.HELD) {
-                            booked.pollHeld(nowNs, call);
+                            pollHeld(nowNs, call);
                         }
                         // Except during a backoff, the only timer left is the deadline.
                         core.alarm.at(
@@ -191,6 +201,14 @@ final class CallQueue {
                     }
                     break;
             }
+        }
+    }
+
+    private void pollHeld(final long nowNs, final Call call) {
+        if (backlogs.staysHeld(nowNs, call)) {
+            core.alarm.at(nowNs + BookedRuns.UNUSED_NS);
+        } else {
+            booked.pollHeld(nowNs, call);
         }
     }
 }

@@ -21,6 +21,7 @@ final class ClientCore {
     final ClientSession session;
     final Uploads uploads;
     final Downloads downloads;
+    final DemandReports reports = new DemandReports(this);
 
     /** The encoding buffer for messages to the cluster; send each before encoding the next. */
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer(BUFFER_LENGTH);
@@ -45,7 +46,30 @@ final class ClientCore {
         return session.state == ClientSession.State.CLOSED
                 ? alarm.earliestNs()
                 : Math.min(
-                        alarm.earliestNs(), Math.min(uploads.nextWakeNs(), downloads.nextWakeNs()));
+                        Math.min(alarm.earliestNs(), reports.nextWakeNs()),
+                        Math.min(uploads.nextWakeNs(), downloads.nextWakeNs()));
+    }
+
+    /** Lets the next held call of each kind try for a request, unless open requests cover it. */
+    void requestNext(final BookingPool.Line line) {
+        if (session.knowsAdvice()) {
+            requestNext(line, line.impatient);
+            requestNext(line, line.patient);
+        }
+    }
+
+    private void requestNext(final BookingPool.Line line, final RequestCover cover) {
+        if (cover.hasHeld() && cover.lacksRequests()) {
+            calls.move(line.firstHeld(cover), Call.State.QUEUED);
+        }
+    }
+
+    /**
+     * Whether too many calls wait. Held calls may take the place of the requests that they save.
+     */
+    boolean isQueueOverfull() {
+        return calls.waiting()
+                > settings.maxQueuedCalls() + (session.knowsAdvice() ? slots.free() : 0);
     }
 
     /** Records the invocation id that the cluster assigned to the call, and reports a new one. */

@@ -30,6 +30,11 @@ public interface ClientOutput extends TransferOutput {
     default void invocationKnown(
             final long callId, final Object attachment, final long invocationId) {}
 
+    /** Whether nobody awaits the call's result any more. */
+    default boolean isAbandoned(final Object attachment) {
+        return false;
+    }
+
     /** Reports the outcome, exactly once for each call. */
     void callEnded(CallOutcome outcome);
 }

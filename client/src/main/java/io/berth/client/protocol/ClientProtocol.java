@@ -16,6 +16,7 @@ import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedDecoder;
 import io.berth.schemas.protocol.RoutesChangedDecoder;
+import io.berth.schemas.protocol.SlotAdviceDecoder;
 import io.berth.schemas.protocol.WaitingDecoder;
 import io.berth.wire.Endpoints;
 import io.berth.wire.PayloadLimits;
@@ -44,6 +45,7 @@ public final class ClientProtocol {
     private final ResponseHandler responses;
     private final WorkerMessages workers;
     private final CallQueue queue;
+    private final Backlogs backlogs;
     private final NameResolver names;
     private final HeldCallsReport heldCalls;
     private final ClientGoodbyeEncoder goodbye = new ClientGoodbyeEncoder();
@@ -61,6 +63,7 @@ public final class ClientProtocol {
     private final ClientWelcomeDecoder welcome = new ClientWelcomeDecoder();
     private final HelloRejectedDecoder helloRejected = new HelloRejectedDecoder();
     private final ClientUnknownDecoder unknown = new ClientUnknownDecoder();
+    private final SlotAdviceDecoder advice = new SlotAdviceDecoder();
     private final Endpoints endpoints = new Endpoints();
 
     private long malformed;
@@ -76,7 +79,8 @@ public final class ClientProtocol {
         workers = new WorkerMessages(core, responses);
         heldCalls = new HeldCallsReport(core);
         names = new NameResolver(core, completer, booked);
-        queue = new CallQueue(core, sender, completer, responses, booked, hold);
+        backlogs = new Backlogs(core, completer, booked);
+        queue = new CallQueue(core, sender, completer, responses, booked, hold, backlogs);
     }
 
     // ---- calls
@@ -139,9 +143,7 @@ public final class ClientProtocol {
         }
         core.alarm.at(call.beginByNs);
         queue.startQueued(nowNs);
-        if (call.callId == callId
-                && call.state != Call.State.IN_SLOT
-                && core.calls.waiting() > core.settings.maxQueuedCalls()) {
+        if (call.callId == callId && call.state != Call.State.IN_SLOT && core.isQueueOverfull()) {
             completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.CLIENT_QUEUE_FULL);
         }
         return callId;
@@ -200,12 +202,12 @@ public final class ClientProtocol {
             heldCalls.poll(nowNs);
         }
         work += core.downloads.poll(nowNs, queue) + core.uploads.poll(nowNs, queue);
-        return work + queue.startQueued(nowNs);
+        return work + backlogs.poll(nowNs) + queue.startQueued(nowNs) + core.reports.poll(nowNs);
     }
 
     /** Returns when {@link #poll} must next be called, or {@link Long#MAX_VALUE} if idle. */
     public long nextWakeNs() {
-        return sender.isStuck() || !acks.isEmpty() || goodbyePending
+        return sender.isStuck() || !acks.isEmpty() || goodbyePending || backlogs.hasWork()
                 ? Long.MIN_VALUE
                 : core.nextWakeNs();
     }
@@ -385,6 +387,10 @@ public final class ClientProtocol {
             }
             case FunctionProblemDecoder.TEMPLATE_ID ->
                     responses.onFunctionProblem(problem.wrapAndApplyHeader(buffer, offset, header));
+            case SlotAdviceDecoder.TEMPLATE_ID -> {
+                backlogs.onAdvice(nowNs, advice.wrapAndApplyHeader(buffer, offset, header));
+                queue.startQueued(nowNs);
+            }
             case HoldCallsDecoder.TEMPLATE_ID ->
                     onHoldCalls(nowNs, holdCalls.wrapAndApplyHeader(buffer, offset, header));
             case ClientWelcomeDecoder.TEMPLATE_ID ->
@@ -542,7 +548,7 @@ public final class ClientProtocol {
     }
 
     private int pollClosed(final long nowNs) {
-        int work = acks.poll(nowNs, core.output);
+        int work = acks.poll(nowNs, core.output) + backlogs.poll(nowNs);
         if (goodbyePending && (core.session.clientId == 0 || sayGoodbye())) {
             goodbyePending = false;
             work++;

@@ -21,6 +21,7 @@ final class ClientSession {
 
     private static final int BOOKINGS_LEVEL = 2;
     private static final int LOAD_LEVEL = 3;
+    private static final int ADVICE_LEVEL = 4;
 
     private final ClientCore core;
     private final LongSupplier entropy;
@@ -77,6 +78,11 @@ final class ClientSession {
     /** Whether the cluster counts the requests that cover held calls against the limits. */
     boolean countsHeldCalls() {
         return featureLevel >= LOAD_LEVEL;
+    }
+
+    /** Whether the leader responds to Demand with the number of slots to hold. */
+    boolean knowsAdvice() {
+        return featureLevel >= ADVICE_LEVEL;
     }
 
     /** Tracks the feature level, which an operator may raise during a session. */

@@ -18,6 +18,9 @@ final class RequestCover {
     /** The least urgent priority of the open requests. */
     private int askedPriority;
 
+    /** The most urgent priority of the open requests. */
+    private int highestPriority;
+
     /** The last time at which every open request was needed by a waiting call. */
     private long neededNs = Long.MIN_VALUE;
 
@@ -30,6 +33,22 @@ final class RequestCover {
 
     boolean hasWaiting() {
         return waiting > 0;
+    }
+
+    int waiting() {
+        return waiting;
+    }
+
+    boolean isAsking() {
+        return asking > 0;
+    }
+
+    boolean outranksAll(final int priority) {
+        return asking > 0 && priority < highestPriority;
+    }
+
+    boolean lacksRequests() {
+        return asking < needed();
     }
 
     boolean hasHeld() {
@@ -46,6 +65,7 @@ final class RequestCover {
 
     void requestOpened(final int priority) {
         askedPriority = asking == 0 ? priority : Math.max(askedPriority, priority);
+        highestPriority = asking == 0 ? priority : Math.min(highestPriority, priority);
         asking++;
     }
 
@@ -53,7 +73,7 @@ final class RequestCover {
     boolean requestClosed() {
         asking--;
         isFull &= asking > 0 || held > 0;
-        return asking < needed();
+        return lacksRequests();
     }
 
     /** Records an immediate placement. Returns whether the function was considered full before. */

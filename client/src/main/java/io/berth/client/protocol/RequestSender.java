@@ -53,6 +53,7 @@ final class RequestSender {
         if (call.line != null && call.line.wantsBooking() && core.session.knowsBookings()) {
             call.line.startAsking(slot, call);
         }
+        slot.countIn(call.line);
         slot.sequence++;
         slot.enter(Phase.SENT);
         slot.call = call;
@@ -149,6 +150,11 @@ final class RequestSender {
             stopAsking(slot);
             slot.line = null;
         }
+        final BookingPool.Line counted = slot.countedIn;
+        if (counted != null) {
+            slot.countIn(null);
+            core.requestNext(counted);
+        }
     }
 
     /** Clears the slot's request and removes it from the booking queue and the resend window. */
@@ -165,6 +171,15 @@ final class RequestSender {
             slot.invokedAtNs = Alarm.NEVER;
         }
         repeats.leave(slot);
+    }
+
+    /** Counts a request as placed, which may make room for the next one. */
+    void onPlaced(final RequestSlot slot) {
+        slot.placed = true;
+        slot.countAsUnplaced(false);
+        if (slot.countedIn != null) {
+            core.requestNext(slot.countedIn);
+        }
     }
 
     /** Frees the slot. {@code endKnown} is whether the cluster or worker reported the outcome. */
@@ -195,6 +210,10 @@ final class RequestSender {
     }
 
     void sendRun(final long nowNs, final RequestSlot slot) {
+        slot.runSentNs = nowNs;
+        if (slot.countedIn != null) {
+            slot.countedIn.meter.onRunSent(nowNs);
+        }
         slot.runDelayNs = core.settings.resendNs();
         want(nowNs, slot, RequestSlot.RUN);
     }
@@ -365,11 +384,14 @@ final class RequestSender {
                             && core.session.knowsBookings()
                             && !slot.call.request.wantsStream();
             slot.holdsCalls = core.session.countsHeldCalls();
+            slot.followsAdvice =
+                    core.session.knowsAdvice() && slot.isAsking && !slot.line.window.isOff(nowNs);
         }
         invoke.flags()
                 .previousEnded(slot.previousEnded && slot.sequence > 1)
                 .outlivesClient(slot.outlivesClient)
                 .holdsCalls(slot.holdsCalls)
+                .followsAdvice(slot.followsAdvice)
                 .mayBook(slot.isAsking);
         // Record this even if the send fails: a deposed leader accepts nothing.
         core.session.asked(nowNs);

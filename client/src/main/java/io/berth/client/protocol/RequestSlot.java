@@ -112,6 +112,14 @@ final class RequestSlot {
     /** The load of the worker that the placement names. */
     WorkerLoad load;
 
+    /** The line whose {@link SlotWindow} counts this request or placement, or null. */
+    BookingPool.Line countedIn;
+
+    /** Whether that window counts it as an open request. */
+    private boolean isUnplaced;
+
+    long runSentNs;
+    boolean followsAdvice;
     boolean holdsCalls;
     boolean outlivesClient;
 
@@ -145,6 +153,26 @@ final class RequestSlot {
         assert next.mayFollow(phase)
                 : "request slot " + index + " went from " + phase + " to " + next;
         phase = next;
+    }
+
+    /** Moves the slot into the line's window as an open request, or out of any if it is null. */
+    void countIn(final BookingPool.Line newLine) {
+        if (countedIn != null) {
+            countAsUnplaced(false);
+            countedIn.window.inUse--;
+        }
+        countedIn = newLine;
+        if (newLine != null) {
+            newLine.window.inUse++;
+            countAsUnplaced(true);
+        }
+    }
+
+    void countAsUnplaced(final boolean unplaced) {
+        if (countedIn != null && unplaced != isUnplaced) {
+            isUnplaced = unplaced;
+            countedIn.window.unplaced += unplaced ? 1 : -1;
+        }
     }
 
     /** Whether the slot has an open request or a booking, but no call. */

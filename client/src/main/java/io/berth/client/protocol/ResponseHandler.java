@@ -83,7 +83,7 @@ final class ResponseHandler {
         // 23).
         slot.payloadLeft = false;
         slot.runsSent = 0;
-        slot.placed = true;
+        sender.onPlaced(slot);
         slot.placement.set(offered, endpoint);
         slot.enter(Phase.PLACED);
         slot.booked = slot.line != null && slot.placement.isBooking();
@@ -203,6 +203,7 @@ final class ResponseHandler {
         if (reason == RejectReason.PAYLOAD_TOO_LARGE) {
             core.bookings.limitPayloads(message.limitAllowed());
         }
+        core.reports.onRejected(nowNs, slot);
         // An invalid request did not replace the slot's previous one, which may still be open.
         sender.free(slot, reason != RejectReason.INVALID_ARGUMENT);
         if (call == null) {
@@ -304,6 +305,7 @@ final class ResponseHandler {
         }
         slot.enter(Phase.SENT);
         slot.placed = false;
+        slot.countAsUnplaced(true);
         slot.pending &= ~RequestSlot.RUN;
         slot.logDelayNs = core.settings.resendNs();
         sender.want(nowNs, slot, RequestSlot.INVOKE);
@@ -340,6 +342,7 @@ final class ResponseHandler {
         if (message.actingVersion() >= ResultDecoder.availableCpuSinceVersion()) {
             slot.load.update(message.availableCpu(), message.cpuDemand());
         }
+        core.reports.onResult(nowNs, slot, message.durationNs());
         acknowledge(nowNs, slot);
         if (slot.booked) {
             if (message.actingVersion() >= ResultDecoder.cpuShareSinceVersion()) {

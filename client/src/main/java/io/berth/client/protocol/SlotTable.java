@@ -64,6 +64,10 @@ final class SlotTable {
         return freeCount > 0;
     }
 
+    int free() {
+        return freeCount;
+    }
+
     RequestSlot takeFree() {
         final RequestSlot slot = slots[freeRing[freeHead]];
         freeHead = freeHead + 1 == freeRing.length ? 0 : freeHead + 1;

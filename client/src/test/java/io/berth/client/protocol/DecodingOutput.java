@@ -4,6 +4,7 @@ import io.berth.schemas.protocol.CancelDecoder;
 import io.berth.schemas.protocol.ClientGoodbyeDecoder;
 import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.ClientResyncDecoder;
+import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
@@ -19,6 +20,8 @@ import org.agrona.DirectBuffer;
 public abstract class DecodingOutput implements ClientOutput {
     /** What each HeldCalls said. */
     final List<Long> heldCalls = new ArrayList<>();
+
+    int demands;
 
     private final StructureCheck structure = StructureCheck.protocol();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -54,6 +57,7 @@ public abstract class DecodingOutput implements ClientOutput {
                                     new HeldCallsDecoder()
                                             .wrapAndApplyHeader(message, 0, header)
                                             .calls());
+            case DemandDecoder.TEMPLATE_ID -> isTaken() && ++demands > 0;
             default -> throw new AssertionError("no message of a client: " + templateId);
         };
     }

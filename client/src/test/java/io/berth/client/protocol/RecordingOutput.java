@@ -167,6 +167,11 @@ final class RecordingOutput extends DecodingOutput {
     }
 
     @Override
+    public boolean isAbandoned(final Object attachment) {
+        return attachment.equals("abandoned");
+    }
+
+    @Override
     public boolean sendResultAck(final Placement placement) {
         return say("ack token=" + placement.token);
     }

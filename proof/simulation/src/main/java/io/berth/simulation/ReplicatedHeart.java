@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.placement.demand.DemandBoard;
 import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.view.HeartView;
 import io.berth.simulation.view.StateView;
@@ -247,5 +248,9 @@ public final class ReplicatedHeart {
     private void compareDigests() {
         first.compareRollingDigest(second);
         first.compareStructuralDigest(second);
+    }
+
+    DemandBoard demand() {
+        return first.demand;
     }
 }

@@ -5,6 +5,8 @@ import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.protocol.DemandDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.simulation.check.LoadChecker;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -344,7 +346,28 @@ public final class SimulatedCluster {
 
     /** Sends an encoded message to the Raft log. Returns false if it was certainly not sent. */
     boolean send(final SimulatedSession session, final DirectBuffer message, final int length) {
-        return !isPressed(session) && send(session, wire.decode(session.id, message, length));
+        if (isPressed(session)) {
+            return false;
+        }
+        if (new MessageHeaderDecoder().wrap(message, 0).templateId() != DemandDecoder.TEMPLATE_ID) {
+            return send(session, wire.decode(session.id, message, length));
+        }
+        final byte[] demand = Wire.copy(message, length);
+        final long sentTerm = session.ownerTerm;
+        recorder.target().nodeMessage(0, session.id, DemandDecoder.TEMPLATE_ID);
+        final List<Call> entry = recorder.take();
+        send(session, entry);
+        time.at(
+                session.ingressArrivalNs,
+                () -> {
+                    if (leaderUp && session.openInLog && sentTerm == term) {
+                        for (final byte[] advice :
+                                wire.advise(heart.demand(), term, session.id, demand)) {
+                            post(session, entry.get(0), advice, 0);
+                        }
+                    }
+                });
+        return true;
     }
 
     /** Sends the commands of one message. Their timestamp of 0 is replaced when they are logged. */

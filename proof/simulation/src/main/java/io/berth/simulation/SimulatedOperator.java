@@ -18,6 +18,7 @@ import io.berth.placement.message.OperatorRequests.DescribePolicy;
 import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.OperatorRequests.EvacuateZone;
 import io.berth.placement.message.OperatorRequests.ForgetWorker;
+import io.berth.placement.message.OperatorRequests.Handover;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.ListFunctions;
 import io.berth.placement.message.OperatorRequests.ListHeldCalls;
@@ -37,6 +38,7 @@ import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.BookingMode;
+import io.berth.schemas.protocol.HandoverStep;
 import io.berth.simulation.workload.Mix;
 import io.berth.simulation.workload.Workload;
 import io.berth.wire.PayloadLimits;
@@ -131,6 +133,13 @@ final class SimulatedOperator extends SimulatedProcess {
     }
 
     /** May send a command about bookings or payloads. Some requested leases are out of range. */
+    void handOver(final String function, final HandoverStep step, final int sandboxes) {
+        say(
+                (session, id) ->
+                        new Handover(
+                                session, id, World.tenantOf(function), function, step, sandboxes));
+    }
+
     private void actOnBookings(final int act, final SimulationRandom random) {
         final long session = session().id;
         final long id = ++correlationId;

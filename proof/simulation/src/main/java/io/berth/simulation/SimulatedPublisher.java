@@ -10,6 +10,7 @@ import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.placement.message.VersionMessages.ListVersions;
 import io.berth.schemas.protocol.FunctionAction;
+import io.berth.schemas.protocol.HandoverStep;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.HashMap;
@@ -48,6 +49,9 @@ final class SimulatedPublisher {
 
     void actAtRandom(final SimulationRandom act) {
         final String function = any(FUNCTIONS, act);
+        if (world.settings.cpus() && act.perMille(500)) {
+            world.operator.handOver(function, HandoverStep.get((short) act.below(3)), act.below(4));
+        }
         if (act.perMille(200)) {
             world.workload.drawingFrom(act);
             world.operator.createFunction(function);

@@ -4,6 +4,7 @@ import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
 import io.berth.client.transport.RunPublisher;
+import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.EgressPublisher;
 import io.berth.cluster.EgressSessions;
 import io.berth.cluster.IngressAdapter;
@@ -12,8 +13,8 @@ import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.ServiceEvents;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.demand.DemandBoard;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
-import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.simulation.check.CheckFailure;
 import io.berth.wire.KeyFile;
 import io.berth.wire.PlacementMac;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -42,7 +44,8 @@ public final class Wire {
     private final CallRecorder<PlacementOutput> refused = new CallRecorder<>(PlacementOutput.class);
     private final StructureCheck structure = StructureCheck.protocol();
     private final Events events = new Events();
-    private final Egress egress = new Egress();
+    private final Map<Long, byte[]> sent = new TreeMap<>();
+    private final Egress egress = new Egress(sent::put);
     private final IngressAdapter ingress =
             new IngressAdapter(decoded.target(), refused.target(), events);
     private final KeyFile keys;
@@ -97,7 +100,8 @@ public final class Wire {
     /** Encodes an output as the leader does, and checks that it gets {@code number} (rule 5). */
     public byte[] encode(
             final long sessionId, final long ofTerm, final long number, final Call message) {
-        return encode(sessionId, PeerVersionDecoder.SCHEMA_VERSION, ofTerm, number, message);
+        // The explorer has no Demand reports, so its peers act as those of release 0.3.
+        return encode(sessionId, 3, ofTerm, number, message);
     }
 
     /** Encodes an output for a peer that announced the given schema version. */
@@ -110,7 +114,7 @@ public final class Wire {
         begin(ofTerm);
         publisher.onPeerVersion(sessionId, version);
         asTold(message, version).applyTo(publisher);
-        final byte[] encoded = egress.messages.get(sessionId);
+        final byte[] encoded = sent.get(sessionId);
         if (encoded == null || events.problem != null) {
             throw new CheckFailure(
                     "a message could not be encoded: " + message + ", " + events.problem);
@@ -129,9 +133,10 @@ public final class Wire {
 
     private Call asTold(final Call message, final int version) {
         // At any higher level, a 0.2 client behaves as the current client does at level 2.
+        final String field = message.name().equals("clientWelcome") ? "featureLevel" : "level";
         final Call told =
-                version == 2 && message.name().equals("clientWelcome")
-                        ? message.with("featureLevel", 2)
+                message.has(field) && message.number(field) > version
+                        ? message.with(field, version)
                         : message;
         return told.has("leaseNs")
                 ? told.with("leaseNs", tampering.leaseNs(told.number("leaseNs")))
@@ -142,7 +147,7 @@ public final class Wire {
     Map<Long, byte[]> encodeForAll(final long ofTerm, final Call said) {
         begin(ofTerm);
         said.applyTo(publisher);
-        return new TreeMap<>(egress.messages);
+        return new TreeMap<>(sent);
     }
 
     private void begin(final long ofTerm) {
@@ -150,10 +155,24 @@ public final class Wire {
             term = ofTerm;
             publisher.onNewTerm(ofTerm);
         }
-        egress.messages.clear();
+        sent.clear();
     }
 
     /** Reads a balancer message's number, which follows the header and the term. */
+    /** Returns the leader's responses to a Demand message. */
+    List<byte[]> advise(
+            final DemandBoard board, final long ofTerm, final long sessionId, final byte[] demand) {
+        final List<byte[]> advice = new ArrayList<>();
+        final DemandAdapter adapter =
+                new DemandAdapter(
+                        board,
+                        new Egress((session, bytes) -> advice.add(bytes)),
+                        (session, function) -> true);
+        adapter.onNewTerm(ofTerm);
+        adapter.onDemand(sessionId, checked(demand), 0);
+        return advice;
+    }
+
     private static long numberOf(final byte[] message) {
         return new UnsafeBuffer(message)
                 .getLong(
@@ -226,9 +245,7 @@ public final class Wire {
     }
 
     /** Captures the messages that the publisher offers. */
-    private static final class Egress implements EgressSessions {
-        /** The last message of each session, by session ID. */
-        private final Map<Long, byte[]> messages = new TreeMap<>();
+    private record Egress(BiConsumer<Long, byte[]> messages) implements EgressSessions {
 
         @Override
         public boolean isLeader() {
@@ -244,8 +261,8 @@ public final class Wire {
         public int offer(
                 final long session, final DirectBuffer buffer, final int offset, final int length) {
             final byte[] message = new byte[length];
-            messages.put(session, message);
             buffer.getBytes(offset, message);
+            messages.accept(session, message);
             return Outbox.SENT;
         }
     }

@@ -79,15 +79,19 @@ public final class World {
         return SimulationRandom.of(settings.seed(), stream, 0);
     }
 
-    /** In seeds with CPUs, one peer in five acts as release 0.2 for its first few starts. */
+    /**
+     * In seeds with CPUs, one peer in five acts as release 0.2 for its first few starts, and a
+     * third of the others act as release 0.3.
+     */
     int schemaVersion(final SimulatedProcess process) {
         final SimulationRandom release = random(process.name() + " release");
         final boolean isOld =
                 settings.cpus() && release.below(5) == 0 && process.life() <= release.below(3);
         if (isOld) {
             counts.add(FaultKind.OLD_PEERS);
+            return 2;
         }
-        return isOld ? 2 : PeerVersionDecoder.SCHEMA_VERSION;
+        return settings.cpus() && release.below(3) == 0 ? 3 : PeerVersionDecoder.SCHEMA_VERSION;
     }
 
     public static String tenantOf(final String function) {

@@ -93,6 +93,12 @@ final class LoadScenarios {
                         cores);
     }
 
+    /** Begins with one core and a client of release 0.3, whose bookings rule 57 governs. */
+    private void beginWithoutAdvice() {
+        begin(true, ROOMY, 1_000);
+        scene.rollBack(scene.world.clients.get(0), 3);
+    }
+
     /** One caller runs until the function is measured, and then so many call. */
     private void saturate(final int callers) {
         scene.keepBusy(0, FUNCTION, 1, 600 * MS);
@@ -152,7 +158,7 @@ final class LoadScenarios {
 
     /** The worker has reported its bookings as idle when the second burst comes. */
     private void burstAfterPause() {
-        begin(true, ROOMY, 1_000);
+        beginWithoutAdvice();
         saturate(8);
         scene.stopCalling();
         scene.pass(650 * MS);
@@ -231,7 +237,7 @@ final class LoadScenarios {
     }
 
     private void surplus() {
-        begin(true, ROOMY, 1_000);
+        beginWithoutAdvice();
         scene.waits(FUNCTION, 100 * MS);
         scene.keepBusy(0, FUNCTION, 14, SECOND);
         scene.computes(FUNCTION, 10 * MS);
@@ -449,7 +455,7 @@ final class LoadScenarios {
     }
 
     private void limit() {
-        begin(true, ROOMY, 1_000);
+        beginWithoutAdvice();
         scene.create(FUNCTION, 6, 1_000);
         scene.computes(FUNCTION, 15 * MS);
         saturate(5);

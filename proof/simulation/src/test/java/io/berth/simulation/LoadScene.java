@@ -116,9 +116,13 @@ final class LoadScene {
 
     /** The process begins a new life as a program of release 0.2. */
     void rollBack(final SimulatedProcess process) {
+        rollBack(process, 2);
+    }
+
+    void rollBack(final SimulatedProcess process, final int schemaVersion) {
         process.crash();
         process.startAgain();
-        process.schemaVersion = 2;
+        process.schemaVersion = schemaVersion;
         pass(SECOND);
     }
 

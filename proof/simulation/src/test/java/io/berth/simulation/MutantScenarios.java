@@ -66,6 +66,16 @@ final class MutantScenarios {
         TransferScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> transfer(name)));
         LoadScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> load(name)));
         TenantScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> tenants(name)));
+        DemandScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> demand(name)));
+    }
+
+    private void demand(final String name) {
+        final DemandScenarios scenarios = new DemandScenarios(tampering);
+        try {
+            scenarios.run(name);
+        } finally {
+            scenario = scenarios.scenario();
+        }
     }
 
     private void tenants(final String name) {

@@ -9,6 +9,7 @@ import io.berth.ops.command.PolicyOptions;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.JsonReport;
 import io.berth.ops.output.ProgressLine;
+import io.berth.ops.output.TextTable;
 import io.berth.proof.output.PlotFile;
 import io.berth.proof.simulate.DayPlot;
 import io.berth.proof.simulate.DayReport;
@@ -16,6 +17,8 @@ import io.berth.proof.simulate.DayResult;
 import io.berth.proof.simulate.DaySettings;
 import io.berth.proof.simulate.DaySimulator;
 import io.berth.proof.simulate.PolicyPair;
+import io.berth.proof.simulate.Surge;
+import io.berth.proof.simulate.SurgeSimulator;
 import io.berth.proof.trace.AzureTraceReader;
 import io.berth.proof.trace.HotFunctions;
 import io.berth.proof.trace.Trace;
@@ -23,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,6 +73,12 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
                             + " --workers 16 --cores 4 --cpu-use 60 --start-up 120ms --minutes 1 --warm-up 20s.")
     private Integer hotFunctions;
 
+    @Option(
+            names = "--surges",
+            description =
+                    "In place of a trace: stalls, deployments, cold starts and overload on two cores, which also run Berth. Uses only --policy, --compare and --seed.")
+    private boolean surges;
+
     @Mixin private SimulateLoadOptions load;
 
     @Option(
@@ -77,7 +87,7 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
             defaultValue = "hybrid",
             completionCandidates = PolicyOptions.Placements.class,
             description =
-                    "${COMPLETION-CANDIDATES}; for comparison only: random, pack, hash, previous, least-connections (default: ${DEFAULT-VALUE}).")
+                    "${COMPLETION-CANDIDATES}; for comparison only: random, pack, hash, previous, per-call, least-connections (default: ${DEFAULT-VALUE}).")
     private String policy;
 
     @Option(
@@ -199,6 +209,10 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
         PlotFile.checkEnding(plot);
         final List<PolicyPair> pairs = Checks.valid(this::pairs);
         // Report invalid settings before spending time on reading the trace.
+        if (surges) {
+            simulateSurges(pairs);
+            return;
+        }
         checkWorkload();
         final DaySettings given = settings();
         final Trace read =
@@ -223,6 +237,31 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
         if (plot != null) {
             DayPlot.write(plot, settings, results);
         }
+    }
+
+    private void simulateSurges(final List<PolicyPair> pairs) {
+        Checks.check(
+                directory == null && !isHot() && plot == null,
+                "--surges takes no TRACE_DIR, --hot-functions or --plot");
+        Checks.check(
+                pairs.stream().allMatch(PolicyPair::hasCluster),
+                "--surges cannot use least-connections, which has no sandboxes");
+        final List<SurgeSimulator.Result> results = new ArrayList<>();
+        for (final Surge surge : Surge.values()) {
+            pairs.forEach(pair -> results.add(new SurgeSimulator(surge, pair, seed).run()));
+        }
+        TextTable.of(results)
+                .column("CASE", SurgeSimulator.Result::surge)
+                .column("POLICY", SurgeSimulator.Result::policy)
+                .column(
+                        "SLOW S",
+                        result -> String.format(Locale.ROOT, "%.2f", result.slowSeconds()))
+                .column("REJECTED", SurgeSimulator.Result::rejected)
+                .column("RESULTS/S", SurgeSimulator.Result::resultsPerSecond)
+                .column("SANDBOXES", SurgeSimulator.Result::sandboxes)
+                .column("ENTRIES/S", SurgeSimulator.Result::entriesPerSecond)
+                .print(out);
+        writeJson(results);
     }
 
     private DayResult simulate(

@@ -37,7 +37,8 @@ public final class DaySimulator {
                 IntStream.range(0, settings.workers()).mapToObj(this::cpusOf).toList();
         final long beginNs = hasRealTiming ? REGISTERED_NS : SimulatedCluster.LONG_LEASE_NS / 2;
         meter = new DayMeter(time, beginNs, trace, settings, cpus);
-        final SimulatedFleet fleet = new SimulatedFleet(settings, time, cpus, meter);
+        final SimulatedFleet fleet =
+                new SimulatedFleet(settings, time, cpus, meter, Overheads.NONE);
         target =
                 policies.placement() == PolicyChoice.LEAST_CONNECTIONS
                         ? new LeastConnections(time, cpus, meter, settings.seed())

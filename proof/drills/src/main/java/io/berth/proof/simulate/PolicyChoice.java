@@ -25,6 +25,10 @@ public record PolicyChoice<P extends Enum<P>>(
     static final PolicyChoice<PlacementPolicy> PREVIOUS =
             new PolicyChoice<>("previous", PlacementPolicy.HYBRID, null);
 
+    /** For comparison only: the default policy at feature level 3, with a request for each call. */
+    static final PolicyChoice<PlacementPolicy> PER_CALL =
+            new PolicyChoice<>("per-call", PlacementPolicy.HYBRID, null);
+
     /** For comparison only: {@link LeastConnections} in place of the whole cluster. */
     static final PolicyChoice<PlacementPolicy> LEAST_CONNECTIONS =
             new PolicyChoice<>("least-connections", PlacementPolicy.HYBRID, null);
@@ -37,6 +41,7 @@ public record PolicyChoice<P extends Enum<P>>(
                     new PolicyChoice<>("pack", null, new ComparisonPolicies.PackPolicy()),
                     new PolicyChoice<>("hash", null, new ComparisonPolicies.HomeWorkerPolicy()),
                     PREVIOUS,
+                    PER_CALL,
                     LEAST_CONNECTIONS);
 
     /** The keep-alive policies of a real cluster, followed by LRU for comparison. */

@@ -32,10 +32,17 @@ public record PolicyPair(
     }
 
     int featureLevel() {
+        if (placement == PolicyChoice.PER_CALL) {
+            return FeatureLevel.DEMAND - 1;
+        }
         return placement == PolicyChoice.PREVIOUS ? LEVEL_WITHOUT_LOAD : FeatureLevel.NEWEST;
     }
 
     /** Returns the overrides for policies that a real cluster does not have. */
+    public boolean hasCluster() {
+        return placement != PolicyChoice.LEAST_CONNECTIONS;
+    }
+
     SimulatedPolicies simulated() {
         return new SimulatedPolicies(placement.comparison(), keepAlive == PolicyChoice.LRU);
     }

@@ -1,5 +1,6 @@
 package io.berth.proof.simulate;
 
+import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.EgressPublisher;
 import io.berth.cluster.EgressSessions;
 import io.berth.cluster.IngressAdapter;
@@ -11,6 +12,7 @@ import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.EgressMessage;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.KeyFile;
@@ -36,7 +38,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
 
         private final Timeline.Link in = time.new Link(Timeline.LOG_DELAY_NS);
         private final Timeline.Link out = time.new Link(Timeline.LOG_DELAY_NS);
-        private final Consumer<DirectBuffer> log = this::log;
+        private final Consumer<DirectBuffer> log = message -> thread.execute(() -> log(message));
         private final Consumer<DirectBuffer> peer;
 
         private Session(final Consumer<DirectBuffer> peer) {
@@ -48,26 +50,36 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
         }
 
         private void log(final DirectBuffer message) {
-            ingress.onMessage(time.nowNs(), id, 0, message, 0, message.capacity());
+            if (demand.accepts(message, 0, message.capacity(), machine.featureLevel())) {
+                machine.nodeMessage(time.nowNs(), id, DemandDecoder.TEMPLATE_ID);
+                demand.onDemand(id, message, 0);
+            } else {
+                ingress.onMessage(time.nowNs(), id, 0, message, 0, message.capacity());
+            }
         }
     }
 
     final PlacementStateMachine machine;
 
     private final Timeline time;
+    private final SimulatedThread thread;
     private final Timeline.Alarm timer;
     private final EgressPublisher publisher;
     private final IngressAdapter ingress;
+    private final DemandAdapter demand;
     private final List<Session> sessions = new ArrayList<>();
     private long timerId;
     private EgressMessage answer;
 
-    SimulatedBalancer(final Timeline time, final PolicyPair policies) {
-        this.time = time;
+    SimulatedBalancer(final SimulatedFleet fleet, final PolicyPair policies) {
+        time = fleet.time();
+        thread = new SimulatedThread(fleet.cpus().get(0), fleet.overheads().entryNs());
         machine = new PlacementStateMachine(this, policies.simulated());
         timer = time.new Alarm(() -> machine.timerFired(time.nowNs(), timerId));
         publisher = EgressPublisher.over(this, new PlacementCertifier(KeyFile.of(List.of())), this);
         ingress = new IngressAdapter(machine, this, this);
+        demand = new DemandAdapter(machine.newDemandBoard(), this, (session, function) -> true);
+        demand.onNewTerm(TERM);
         publisher.onNewTerm(TERM);
         machine.newTerm(time.nowNs(), TERM, 0, policies.featureLevel());
     }

@@ -39,12 +39,13 @@ final class SimulatedCluster implements CallTarget {
     private final DaySettings settings;
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final long[] functionIds;
+    private FunctionSettings first;
 
     SimulatedCluster(final SimulatedFleet fleet, final Trace trace, final PolicyPair policies) {
         this.fleet = fleet;
         settings = fleet.settings();
         functionIds = new long[trace.functions().size()];
-        balancer = new SimulatedBalancer(fleet.time(), policies);
+        balancer = new SimulatedBalancer(fleet, policies);
         balancer.command(new InitialiseCell(OPERATOR, 0, cellSettings()));
         balancer.command(new SetPolicy(OPERATOR, 0, policies.settings()));
         final Map<String, Integer> tenants = new HashMap<>();
@@ -76,6 +77,25 @@ final class SimulatedCluster implements CallTarget {
         client.call(call, functionIds[call.function()]);
     }
 
+    /** Deploys new code for the first function. */
+    void deploy() {
+        balancer.command(
+                new CreateFunction(
+                        OPERATOR,
+                        0,
+                        new FunctionSettings(
+                                first.tenant(),
+                                first.name(),
+                                first.kind(),
+                                "redeployed",
+                                first.timeoutNs(),
+                                first.keepAliveNs(),
+                                first.expectedStartUpNs(),
+                                first.memoryMb(),
+                                first.reservedConcurrency(),
+                                first.maxQueued())));
+    }
+
     private SimulatedClient clientWithFreeSlot() {
         for (final SimulatedClient client : clients) {
             if (client.hasFreeSlot()) {
@@ -97,7 +117,15 @@ final class SimulatedCluster implements CallTarget {
                 .with(
                         s -> {
                             s.startTimeoutNs = DAY_NS;
-                            s.tenantConcurrency = MAX_INVOCATIONS;
+                            if (fleet.overheads() == Overheads.NONE) {
+                                s.tenantConcurrency = MAX_INVOCATIONS;
+                            } else {
+                                // A starved log must show as latency, since no peer here can
+                                // reconnect.
+                                s.workerShortGraceNs = DAY_NS;
+                                s.workerLongGraceNs = DAY_NS;
+                                s.workerSilenceNs = DAY_NS;
+                            }
                             s.maxInvocations = MAX_INVOCATIONS;
                             s.maxTenants = functionIds.length;
                             s.maxFunctions = functionIds.length;
@@ -133,6 +161,7 @@ final class SimulatedCluster implements CallTarget {
                         Math.max(1, (int) Math.ceil(function.memoryMb())),
                         FunctionSettings.NONE_RESERVED,
                         settings.maxQueued());
+        first = index == 0 ? created : first;
         functionIds[index] = balancer.command(new CreateFunction(OPERATOR, 0, created));
         if (function.runTimes().maxNs() <= BOOKED_TIMEOUT_NS) {
             balancer.command(

@@ -33,6 +33,7 @@ final class SimulatedSandboxes implements SandboxRuntime {
         private final int memoryMb;
         private State state = State.STARTING;
         private long token;
+        private long runs;
         private boolean isUnsampled;
 
         private Sandbox(final long id, final int memoryMb) {
@@ -45,6 +46,7 @@ final class SimulatedSandboxes implements SandboxRuntime {
     private final SharedCpus cpus;
     private final DaySettings settings;
     private final DayMeter meter;
+    private final Overheads overheads;
     private final Runnable onChange;
     private final Long2ObjectHashMap<Sandbox> sandboxes = new Long2ObjectHashMap<>();
 
@@ -56,16 +58,12 @@ final class SimulatedSandboxes implements SandboxRuntime {
     private double sampledUsedNs;
 
     /** {@code onChange} runs after every notification of the listener. */
-    SimulatedSandboxes(
-            final Timeline time,
-            final SharedCpus cpus,
-            final DaySettings settings,
-            final DayMeter meter,
-            final Runnable onChange) {
-        this.time = time;
-        this.cpus = cpus;
-        this.settings = settings;
-        this.meter = meter;
+    SimulatedSandboxes(final SimulatedFleet fleet, final int worker, final Runnable onChange) {
+        time = fleet.time();
+        cpus = fleet.cpus().get(worker);
+        settings = fleet.settings();
+        meter = fleet.meter();
+        overheads = fleet.overheads();
         this.onChange = onChange;
     }
 
@@ -94,7 +92,7 @@ final class SimulatedSandboxes implements SandboxRuntime {
         begin(
                 sandbox,
                 sandbox.run,
-                input.payload().getLong(input.payloadOffset()),
+                input.payload().getLong(input.payloadOffset()) + overheads.ofRun(sandbox.runs++),
                 input.payload().getLong(input.payloadOffset() + Long.BYTES));
     }
 

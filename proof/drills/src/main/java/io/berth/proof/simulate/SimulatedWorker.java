@@ -29,6 +29,7 @@ final class SimulatedWorker implements WorkerOutput {
 
     private final Timeline time;
     private final int cores;
+    private final SimulatedThread thread;
     private final boolean hasRealTiming;
     private final SimulatedSandboxes sandboxes;
     private final SimulatedBalancer.Session session;
@@ -57,9 +58,8 @@ final class SimulatedWorker implements WorkerOutput {
         toClients = time.new Link(Timeline.DIRECT_DELAY_NS);
         wake = time.new Alarm(this::poll);
         round = time.new Alarm(this::sample);
-        sandboxes =
-                new SimulatedSandboxes(
-                        time, fleet.cpus().get(index), settings, fleet.meter(), this::poll);
+        sandboxes = new SimulatedSandboxes(fleet, index, this::poll);
+        thread = new SimulatedThread(fleet.cpus().get(index), fleet.overheads().messageNs());
         protocol =
                 new WorkerProtocol(
                         protocolSettings(index, settings),
@@ -84,7 +84,7 @@ final class SimulatedWorker implements WorkerOutput {
                         settings.memoryMb(),
                         Math.min(settings.memoryMb(), MAX_SANDBOXES));
         return hasRealTiming
-                ? defaults
+                ? defaults.with(s -> s.unansweredNs = DaySettings.DAY_NS)
                 : defaults.with(
                         s -> {
                             s.batchWindowNs = 0;
@@ -99,8 +99,11 @@ final class SimulatedWorker implements WorkerOutput {
     }
 
     void onClientMessage(final int client, final DirectBuffer message) {
-        protocol.onCallerMessage(time.nowNs(), client, message, 0, message.capacity());
-        poll();
+        thread.execute(
+                () -> {
+                    protocol.onCallerMessage(time.nowNs(), client, message, 0, message.capacity());
+                    poll();
+                });
     }
 
     private void poll() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PolicyPairTest {
     private static final PolicyPair BASE = PolicyPair.of("hybrid", "fixed");
     private static final String WANTED =
-            " is not a policy (hybrid, least-loaded, random, pack, hash, previous, least-connections), a keep-alive (fixed, histogram,"
+            " is not a policy (hybrid, least-loaded, random, pack, hash, previous, per-call, least-connections), a keep-alive (fixed, histogram,"
                     + " greedy-dual, lru) or policy/keep-alive";
 
     @Test

@@ -332,6 +332,7 @@ final class EntryReader {
             invocation.mayWait = (flags & MAY_WAIT) != 0;
             invocation.mayBook = (flags & MAY_BOOK) != 0;
             invocation.holdsCalls = (flags & InvokeFlags.HOLDS_CALLS) != 0;
+            invocation.followsAdvice = (flags & InvokeFlags.FOLLOWS_ADVICE) != 0;
             invocation.deadlineAtNs = cell.nowNs + invoke.number("deadlineNs");
             admission.admit(invocation, request, (flags & MAY_WAIT) != 0, said);
         }

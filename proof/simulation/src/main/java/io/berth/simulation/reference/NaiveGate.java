@@ -192,7 +192,7 @@ final class NaiveGate {
     }
 
     private static boolean isPatient(final Invocation one) {
-        return !one.mayBook || one.mayWait || one.holdsCalls;
+        return !one.followsAdvice && (!one.mayBook || one.mayWait || one.holdsCalls);
     }
 
     // ---- checks of the state machine's decisions

@@ -490,6 +490,8 @@ final class NaiveRecords {
         /** Whether the client keeps no more requests open than it has had calls waiting. */
         boolean holdsCalls;
 
+        boolean followsAdvice;
+
         Booking booking = Booking.NO;
 
         /** Whether the booking is recalled for a queued call. Its current run may continue. */

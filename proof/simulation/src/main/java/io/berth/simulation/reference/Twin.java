@@ -18,6 +18,7 @@ public final class Twin {
             Set.of(
                     "raiseCellEpoch",
                     "listVersions",
+                    "handover",
                     "startProblem",
                     "entrySkipped",
                     "newTermSkipped",

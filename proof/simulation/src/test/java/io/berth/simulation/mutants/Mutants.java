@@ -21,6 +21,7 @@ final class Mutants {
                         VersionMutants.all(),
                         LoadMutants.all(),
                         CpuWaitMutants.all(),
+                        DemandMutants.all(),
                         TenantMutants.all())
                 .flatMap(List::stream)
                 .toList();

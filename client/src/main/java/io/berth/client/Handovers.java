@@ -1,0 +1,153 @@
+package io.berth.client;
+
+import io.berth.schemas.protocol.HandoverStep;
+import io.berth.wire.Qualifier;
+import io.berth.wire.Route;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Starts the sandboxes that a change needs before booked traffic moves to them (rule 64). It waits
+ * at most 10 s, and does nothing below feature level 4.
+ */
+public final class Handovers {
+    private static final int FEATURE_LEVEL = 4;
+    private static final long LONGEST_WAIT_NS = 10_000_000_000L;
+    private static final long POLL_NS = 50_000_000L;
+    private static final int MAX_SANDBOXES = 0xFFFE;
+
+    private final Session session;
+    private boolean hasFailed;
+
+    /** Runs one request at a time, so that others can use a shared client during the wait. */
+    public interface Session {
+        <T> T ask(Function<AdminClient, T> request);
+    }
+
+    private record Target(String tenant, String name, int sandboxes) {}
+
+    public Handovers(final Session session) {
+        this.session = session;
+    }
+
+    /** Runs a deployment or rollback. When this returns, new calls run the new code. */
+    public <T> T ofFunction(final String tenant, final String name, final Supplier<T> change) {
+        final FunctionInfo function = session.ask(admin -> admin.describeFunction(tenant, name));
+        return around(function == null ? List.of() : List.of(function), change);
+    }
+
+    /** Runs a command that drains workers. */
+    public <T> T ofAllFunctions(final Supplier<T> drain) {
+        return around(session.ask(AdminClient::listFunctions), drain);
+    }
+
+    /** Starts sandboxes for the versions that gain traffic if an alias takes this route. */
+    public void beforeAlias(final FunctionVersions read, final String alias, final Route route) {
+        final Qualifier current = read.find(alias);
+        if (current == null || current.route().equals(route)) {
+            return;
+        }
+        final int sandboxes =
+                versionsOf(current.route())
+                        .map(
+                                version ->
+                                        needed(
+                                                session.ask(
+                                                        admin ->
+                                                                admin.describeFunction(
+                                                                        read.tenant(),
+                                                                        read.nameOf(version)))))
+                        .sum();
+        prepare(
+                supported(
+                        versionsOf(route)
+                                .mapToObj(
+                                        version ->
+                                                new Target(
+                                                        read.tenant(),
+                                                        read.nameOf(version),
+                                                        route.share(version, sandboxes)))));
+    }
+
+    private static IntStream versionsOf(final Route route) {
+        return route.secondVersion() == 0
+                ? IntStream.of(route.version())
+                : IntStream.of(route.version(), route.secondVersion());
+    }
+
+    /** Returns the sandboxes that the bookings use, leaving out most of those that mostly idle. */
+    private static int needed(final FunctionInfo function) {
+        if (function == null || function.bookings() == null) {
+            return 0;
+        }
+        return Math.min(
+                Math.min(function.busy(), function.bookings().held()),
+                2 * function.bookings().running() + 2);
+    }
+
+    private List<Target> supported(final Stream<Target> targets) {
+        final List<Target> busy = targets.filter(target -> target.sandboxes > 0).toList();
+        return busy.isEmpty() || session.ask(AdminClient::featureLevel) < FEATURE_LEVEL
+                ? List.of()
+                : busy;
+    }
+
+    private <T> T around(final List<FunctionInfo> functions, final Supplier<T> change) {
+        final List<Target> targets =
+                supported(
+                        functions.stream()
+                                .map(
+                                        one ->
+                                                new Target(
+                                                        one.settings().tenant(),
+                                                        one.settings().name(),
+                                                        needed(one))));
+        targets.forEach(target -> step(target, HandoverStep.BEGIN));
+        try {
+            final T result = change.get();
+            prepare(targets);
+            return result;
+        } finally {
+            targets.forEach(target -> step(target, HandoverStep.END));
+        }
+    }
+
+    private void prepare(final List<Target> targets) {
+        final long startNs = System.nanoTime();
+        final List<Target> pending = new ArrayList<>(targets);
+        while (true) {
+            pending.removeIf(target -> step(target, HandoverStep.PREPARE) == 0);
+            if (pending.isEmpty()
+                    || System.nanoTime() - startNs > LONGEST_WAIT_NS
+                    || Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+
+    /** Returns the sandboxes that are not ready. A failed step must not fail a committed change. */
+    private int step(final Target target, final HandoverStep step) {
+        try {
+            return hasFailed
+                    ? 0
+                    : session.ask(
+                            admin ->
+                                    admin.versions()
+                                            .handover(
+                                                    target.tenant,
+                                                    target.name,
+                                                    step,
+                                                    Math.min(MAX_SANDBOXES, target.sandboxes)));
+        } catch (final RuntimeException unreachable) {
+            // The cluster ends the handovers by itself.
+            hasFailed = true;
+            return 0;
+        }
+    }
+}

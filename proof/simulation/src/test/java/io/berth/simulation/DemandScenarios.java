@@ -1,0 +1,180 @@
+package io.berth.simulation;
+
+import static io.berth.simulation.LoadScene.FUNCTION;
+import static io.berth.simulation.LoadScene.OTHER;
+import static io.berth.simulation.LoadScene.expect;
+import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.VirtualTime.SECOND;
+
+import io.berth.placement.message.OperatorRequests;
+import io.berth.schemas.protocol.HandoverStep;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Scripted histories for rules 62 to 64. */
+final class DemandScenarios {
+    static final Map<String, Consumer<DemandScenarios>> ALL =
+            new TreeMap<>(
+                    Map.of(
+                            "a backlog of a computing function", DemandScenarios::backlog,
+                            "a backlog of a waiting function", DemandScenarios::waiting,
+                            "an advised function that blocks", DemandScenarios::blocks,
+                            "advised bookings that begin to compute", DemandScenarios::surplus,
+                            "a backlog beyond a limit", DemandScenarios::limit,
+                            "two tenants with backlogs", DemandScenarios::tenants,
+                            "a deployment with a handover", DemandScenarios::deployment,
+                            "a handover that nobody ends", DemandScenarios::forgottenHandover,
+                            "a drain with a handover", DemandScenarios::drain));
+
+    private final Tampering tampering;
+    private LoadScene scene;
+
+    DemandScenarios(final Tampering tampering) {
+        this.tampering = tampering;
+    }
+
+    Scenario scenario() {
+        return scene == null ? null : scene.scenario;
+    }
+
+    void run(final String name) {
+        ALL.get(name).accept(this);
+        scene.stopCalling();
+        scene.scenario.finish();
+    }
+
+    private void begin(final int... cores) {
+        scene = new LoadScene(Scenario.quiet(0, 0).withBookings(true), 40, tampering, cores);
+    }
+
+    private Set<Long> heldTokens() {
+        return Set.copyOf(scene.world.checker.state().held().keySet());
+    }
+
+    private void backlog() {
+        begin(1_000);
+        scene.computes(FUNCTION, 10 * MS);
+        scene.keepBusy(0, FUNCTION, 30, SECOND);
+        scene.scenario.changeLeader(50 * MS, 0);
+        scene.pass(SECOND);
+        expect(scene.sandboxes() <= 5, "a backlog starts " + scene.sandboxes() + " sandboxes");
+        expect(
+                scene.scenario.logged("invoke") + scene.scenario.logged("nodeMessage") < 40,
+                "a backlog fills the log");
+        scene.expectAllRan();
+    }
+
+    private void waiting() {
+        begin(1_000);
+        scene.waits(FUNCTION, 200 * MS);
+        scene.keepBusy(0, FUNCTION, 24, 0);
+        scene.expectWithin(
+                1_500 * MS, () -> heldTokens().size() >= 23, "calls wait beside idle CPUs");
+        scene.expectAllRan();
+    }
+
+    private void blocks() {
+        begin(1_000);
+        scene.computes(FUNCTION, 10 * MS);
+        scene.keepBusy(0, FUNCTION, 8, SECOND);
+        scene.worker(0).meter().mode = SimulatedMeter.Mode.STOPPED;
+        scene.waits(FUNCTION, 4 * SECOND);
+        scene.expectWithin(
+                2 * SECOND,
+                () -> scene.worker(0).runs().size() == 8,
+                "calls still wait for a function that blocks");
+    }
+
+    private void surplus() {
+        begin(1_000);
+        scene.waits(FUNCTION, 100 * MS);
+        scene.keepBusy(0, FUNCTION, 14, 1_500 * MS);
+        expect(heldTokens().size() > 10, "calls wait beside idle CPUs");
+        scene.computes(FUNCTION, 10 * MS);
+        scene.expectWithin(4 * SECOND, () -> heldTokens().size() <= 4, "surplus bookings stay");
+        scene.expectAllRan();
+    }
+
+    private void limit() {
+        begin(1_000);
+        scene.create(FUNCTION, 6, 1_000);
+        scene.computes(FUNCTION, 400 * MS);
+        scene.keepBusy(0, FUNCTION, 1, SECOND);
+        scene.expectAllRan();
+        scene.calls.clear();
+        for (int i = 0; i < 16; i++) {
+            scene.call(0, FUNCTION);
+        }
+        scene.stopCalling();
+        final long ran = scene.calls.stream().filter(Scenario::ran).count();
+        expect(ran == 6, ran + " calls of a burst pass a limit of 6");
+        expect(scene.scenario.said("rejected") == 0, "a backlog fills the log");
+    }
+
+    private void tenants() {
+        begin(4_000, 4_000);
+        scene.keepBusy(0, FUNCTION, 20, SECOND);
+        scene.keepBusy(1, OTHER, 20, 1_500 * MS);
+        final long slots = heldTokens().size();
+        expect(
+                slots >= 17 && slots <= 19,
+                "two tenants share eight cores with " + slots + " slots");
+        scene.expectAllRan();
+    }
+
+    private void deployment() {
+        final Set<Long> former = beginHandover();
+        deploy();
+        finishHandover(former);
+    }
+
+    private void drain() {
+        final Set<Long> former = beginHandover();
+        final String worker = scene.busyWorker().name();
+        scene.world.operator.say(
+                (session, id) -> new OperatorRequests.DrainWorker(session, id, worker, 0));
+        finishHandover(former);
+        scene.world.operator.say(
+                (session, id) -> new OperatorRequests.UndrainWorker(session, id, worker));
+    }
+
+    private void forgottenHandover() {
+        final Set<Long> former = beginHandover();
+        deploy();
+        scene.pass(10 * SECOND);
+        scene.world.operator.handOver(FUNCTION, HandoverStep.BEGIN, 0);
+        scene.pass(4 * SECOND);
+        expect(heldTokens().equals(former), "a booking ends during its handover");
+        scene.expectWithin(
+                2 * SECOND,
+                () -> !heldTokens().containsAll(former),
+                "a booking outlasts its handover");
+    }
+
+    private Set<Long> beginHandover() {
+        begin(1_000, 1_000);
+        scene.waits(FUNCTION, 40 * MS);
+        scene.keepBusy(0, FUNCTION, 1, SECOND);
+        scene.world.operator.handOver(FUNCTION, HandoverStep.BEGIN, 0);
+        return heldTokens();
+    }
+
+    private void deploy() {
+        scene.world.operator.createFunction(Scenario.settings(6));
+    }
+
+    private void finishHandover(final Set<Long> former) {
+        scene.world.operator.handOver(FUNCTION, HandoverStep.PREPARE, 1);
+        scene.pass(500 * MS);
+        scene.world.heart.copy();
+        expect(heldTokens().equals(former), "a booking ends during its handover");
+        final long starts = scene.scenario.said("startSandbox");
+        scene.world.operator.handOver(FUNCTION, HandoverStep.END, 0);
+        scene.pass(300 * MS);
+        expect(!heldTokens().containsAll(former), "a booking outlasts its handover");
+        expect(scene.scenario.said("startSandbox") == starts, "a call waits for a start");
+        scene.expectAllRan();
+    }
+}

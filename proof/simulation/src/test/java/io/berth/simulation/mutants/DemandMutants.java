@@ -1,0 +1,115 @@
+package io.berth.simulation.mutants;
+
+import static io.berth.simulation.mutants.History.judged;
+import static io.berth.simulation.mutants.Mutant.ofClient;
+import static io.berth.simulation.mutants.Mutant.ofHeart;
+
+import java.util.List;
+
+/** Mutants of rules 62 to 64. */
+final class DemandMutants {
+    private static final List<Mutant> ALL =
+            List.of(
+                    ofHeart(
+                            "ignores the CPU cap",
+                            "62",
+                            "demand/DemandBoard",
+                            "Math.min(cap, step)",
+                            "step",
+                            "a backlog starts",
+                            judged("a backlog of a computing function")),
+                    ofHeart(
+                            "counts waiting as CPU time",
+                            "62",
+                            "demand/SlotRule",
+                            "(cost.cpuNs() + OWN_CPU_NS)",
+                            "cost.runNs()",
+                            "beside idle CPUs",
+                            judged("a backlog of a waiting function")),
+                    ofHeart(
+                            "caps a function that blocks",
+                            "62",
+                            "demand/DemandBoard",
+                            "2 * client.running",
+                            "0",
+                            "still wait",
+                            judged("an advised function that blocks")),
+                    ofHeart(
+                            "leaves a second tenant only unused CPU",
+                            "62",
+                            "demand/DemandBoard",
+                            "Math.max(equal,",
+                            "Math.max(0,",
+                            "two tenants share",
+                            judged("two tenants with backlogs")),
+                    ofClient(
+                            "ignores the advised slots",
+                            "63",
+                            "SlotWindow",
+                            "slots > 0 && inUse >= slots",
+                            "false",
+                            "a backlog starts",
+                            judged("a backlog of a computing function")),
+                    ofClient(
+                            "reports for each held call",
+                            "63",
+                            "DemandReports",
+                            "line.window.waitsForCpu(nowNs) ? aligned(nowNs, line.reportIntervalNs)",
+                            "true ? nowNs",
+                            "fills the log",
+                            judged("a backlog of a computing function")),
+                    ofClient(
+                            "keeps bookings far above the advice",
+                            "63",
+                            "SlotWindow",
+                            "inUse - unplaced > 2 * slots",
+                            "false",
+                            "surplus bookings stay",
+                            judged("advised bookings that begin to compute")),
+                    ofClient(
+                            "holds calls beyond a limit",
+                            "63",
+                            "SlotWindow",
+                            "running() + waiting - admitted",
+                            "0",
+                            "pass a limit",
+                            judged("a backlog beyond a limit")),
+                    ofHeart(
+                            "revokes bookings at a deployment with a handover",
+                            "64",
+                            "Recalls",
+                            "core.handovers.isUnderWay(ofFunction)",
+                            "false",
+                            "ends during",
+                            judged("a deployment with a handover")),
+                    ofHeart(
+                            "revokes bookings at a drain with a handover",
+                            "64",
+                            "Sweeps",
+                            "&& !core.handovers.spares(sandbox)",
+                            "",
+                            "ends during",
+                            judged("a drain with a handover")),
+                    ofHeart(
+                            "keeps bookings after a handover",
+                            "64",
+                            "HandoverRules",
+                            "core.invocations.revoke(booking);",
+                            "",
+                            "outlasts",
+                            judged("a drain with a handover")),
+                    ofHeart(
+                            "sets no timer for a handover",
+                            "64",
+                            "HandoverRules",
+                            "+ LONGEST_NS); onTimer(function);",
+                            "+ LONGEST_NS);",
+                            "outlasts",
+                            judged("a handover that nobody ends")));
+
+    private DemandMutants() {}
+
+    static List<Mutant> all() {
+        return ALL;
+    }
+}
