@@ -92,7 +92,7 @@ final class AliasRoutes {
         if (input.has("Description")) {
             notes.put("Description", input.text("Description", 256));
         }
-        return (cell, read) -> cell.setAlias(read, alias.name().qualifier(), route);
+        return new Catalog.SetAlias(alias.name().qualifier(), route);
     }
 
     private static Route route(

@@ -3,9 +3,11 @@ package io.berth.front.control;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminReply;
 import io.berth.client.AdminVersions;
+import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
+import io.berth.client.Handovers;
 import io.berth.front.cell.CellClients;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.CurrentRequest;
@@ -13,11 +15,14 @@ import io.berth.front.http.LambdaError;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
-import java.util.Objects;
+import io.berth.wire.Route;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -35,8 +40,49 @@ final class Catalog {
 
         AdminReply make(AdminVersions cell, FunctionVersions read);
 
+        /** Runs {@code make}, starting first the sandboxes to which the change moves traffic. */
+        default AdminReply handOver(
+                final Handovers handovers,
+                final FunctionVersions read,
+                final Supplier<AdminReply> make) {
+            return make.get();
+        }
+
         static Change deploy(final FunctionSettings settings) {
-            return (cell, read) -> cell.deploy(read, settings);
+            return new Deploy(settings, DeployOptions.NONE);
+        }
+    }
+
+    record Deploy(FunctionSettings settings, DeployOptions options) implements Change {
+        @Override
+        public AdminReply make(final AdminVersions cell, final FunctionVersions read) {
+            return cell.deploy(read, settings, options);
+        }
+
+        @Override
+        public AdminReply handOver(
+                final Handovers handovers,
+                final FunctionVersions read,
+                final Supplier<AdminReply> make) {
+            return read.exists()
+                    ? handovers.ofFunction(read.tenant(), read.name(), make)
+                    : make.get();
+        }
+    }
+
+    record SetAlias(String alias, Route route) implements Change {
+        @Override
+        public AdminReply make(final AdminVersions cell, final FunctionVersions read) {
+            return cell.setAlias(read, alias, route);
+        }
+
+        @Override
+        public AdminReply handOver(
+                final Handovers handovers,
+                final FunctionVersions read,
+                final Supplier<AdminReply> make) {
+            handovers.beforeAlias(read, alias, route);
+            return make.get();
         }
     }
 
@@ -47,7 +93,7 @@ final class Catalog {
     private final Consumer<FunctionName> onChange;
 
     /** Striped locks that serialise this front end's changes to a function, to avoid retries. */
-    private final Object[] turns = Stream.generate(Object::new).limit(64).toArray();
+    private final Map<String, Object[]> turns = new ConcurrentHashMap<>();
 
     Catalog(
             final CellClients cell,
@@ -97,8 +143,11 @@ final class Catalog {
      * @param plan validates, edits the notes and returns the change; it may run several times.
      */
     int change(final FunctionName name, final Function<StoredFunction, Change> plan) {
-        synchronized (
-                turns[Math.floorMod(Objects.hash(name.tenant(), name.name()), turns.length)]) {
+        // Tenants share no lock, because a handover holds it for seconds.
+        final Object[] locks =
+                turns.computeIfAbsent(
+                        name.tenant(), first -> Stream.generate(Object::new).limit(64).toArray());
+        synchronized (locks[Math.floorMod(name.name().hashCode(), locks.length)]) {
             for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
                 final AdminReply reply = attempt(name, plan);
                 if (reply.reason() != RejectReason.ALREADY_EXISTS) {
@@ -117,7 +166,10 @@ final class Catalog {
         final Change change = plan.apply(function);
         final FunctionVersions read =
                 function.versions().withDocument(documents.store(name.tenant(), function.notes()));
-        return audited(admin -> change.make(admin.versions(), read));
+        return change.handOver(
+                new Handovers(cell::ask),
+                read,
+                () -> audited(admin -> change.make(admin.versions(), read)));
     }
 
     void delete(final FunctionName name) {

@@ -43,7 +43,7 @@ final class Deployments {
     }
 
     private static Catalog.Change atOnce(final FunctionSettings settings) {
-        return (cell, read) -> cell.deploy(read, settings, DeployOptions.PUBLISH);
+        return new Catalog.Deploy(settings, DeployOptions.PUBLISH);
     }
 
     /** Deploys, then publishes, for older clusters. Checks the version limit before deploying. */

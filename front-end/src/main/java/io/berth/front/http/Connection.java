@@ -36,12 +36,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
  * Handles the requests of one connection, one at a time and in order. Closing the connection
- * cancels no call, as the client may retry to get the result. Runs on the channel's event loop.
+ * cancels no running call, as the client may retry to get the result. Runs on the channel's event
+ * loop.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
     /** Bytes per write, which limits Netty's copies; also the least progress per idle timeout. */
@@ -74,7 +76,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean isOldHttp;
 
     /** Whether the client has half-closed. Requests already received still get responses. */
-    private boolean hasPeerStopped;
+    private volatile boolean hasPeerStopped;
+
+    private final BooleanSupplier hasPeerLeft = () -> hasPeerStopped || !channel.isActive();
 
     /** The account of the tenant that last used this connection. */
     private Account owner;
@@ -188,6 +192,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             beganNs = System.nanoTime();
             account = traffic.withoutTenant;
             request = dispatcher.route(head, (InetSocketAddress) channel.remoteAddress(), hasTls);
+            request.hasPeerLeft(hasPeerLeft);
         }
         if (part.decoderResult().isFailure()) {
             throw LambdaError.invalidContent(

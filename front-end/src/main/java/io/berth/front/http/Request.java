@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,7 @@ public final class Request {
     private byte[] body = NOTHING;
     private Upload upload;
     private Caller caller;
+    private BooleanSupplier hasPeerLeft = () -> false;
     private String chargedTenant = Shares.NO_TENANT;
     private ObjLongConsumer<Response> responseListener;
 
@@ -245,5 +247,14 @@ public final class Request {
     /** Returns the caller if it has been identified, else null. */
     Caller knownCaller() {
         return caller;
+    }
+
+    /** Returns a thread-safe check of whether the client has closed its side of the connection. */
+    public BooleanSupplier hasPeerLeft() {
+        return hasPeerLeft;
+    }
+
+    void hasPeerLeft(final BooleanSupplier check) {
+        hasPeerLeft = check;
     }
 }

@@ -8,6 +8,7 @@ import io.berth.wire.CallAttributes;
 import io.berth.wire.TraceHeader;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
  * @param sdkInvocationId the {@code amz-sdk-invocation-id}, constant across retries, or null.
  * @param attempt the attempt number in {@code amz-sdk-request}, from 1, or 0 if unknown.
  * @param trace null unless the call is sampled.
+ * @param hasCallerLeft whether the caller has closed its connection.
  */
 public record Invocation(
         FunctionName function,
@@ -24,7 +26,8 @@ public record Invocation(
         InvokeOptions options,
         String sdkInvocationId,
         int attempt,
-        CallTrace trace) {
+        CallTrace trace,
+        BooleanSupplier hasCallerLeft) {
     private static final Pattern ATTEMPT = Pattern.compile("\\battempt *= *(\\d{1,9})");
 
     private static final AsciiString SDK_REQUEST = AsciiString.cached("amz-sdk-request");
@@ -38,7 +41,7 @@ public record Invocation(
             final InvokeOptions options,
             final String sdkInvocationId,
             final int attempt) {
-        this(function, payload, options, sdkInvocationId, attempt, null);
+        this(function, payload, options, sdkInvocationId, attempt, null, () -> false);
     }
 
     /** Creates a call that carries the request's ID, trace ID and SDK invocation ID. */
@@ -65,7 +68,8 @@ public record Invocation(
                 options.withAttributes(attributes),
                 sdkId == null ? request.header(PHP_INVOCATION_ID) : sdkId,
                 attemptOf(request),
-                trace);
+                trace,
+                request.hasPeerLeft());
     }
 
     /** Returns the attempt, or 0 if unknown. Some Ruby SDKs count from 0, so 1 may be a retry. */
@@ -85,7 +89,8 @@ public record Invocation(
     }
 
     public Invocation withOptions(final InvokeOptions other) {
-        return new Invocation(function, payload, other, sdkInvocationId, attempt, trace);
+        return new Invocation(
+                function, payload, other, sdkInvocationId, attempt, trace, hasCallerLeft);
     }
 
     /** Returns the name that cluster clients use: {@code tenant/NAME[:QUALIFIER]}. */

@@ -22,13 +22,13 @@ public interface Invoker {
         return new Invoker() {
             @Override
             public CompletableFuture<InvocationResult> invoke(final Invocation call) {
-                return client.invoke(call.target(), call.payload(), call.options());
+                return client.invoke(call.target(), new CallPayload(call), call.options());
             }
 
             @Override
             public CompletableFuture<ResultStream> stream(final Invocation call) {
                 return CompletableFuture.completedFuture(
-                        client.stream(call.target(), call.payload(), call.options()));
+                        client.stream(call.target(), new CallPayload(call), call.options()));
             }
         };
     }

@@ -90,7 +90,8 @@ public final class HttpCalls {
                 Invocation.of(request, function, event, options, trace).options(),
                 null,
                 0,
-                trace);
+                trace,
+                request.hasPeerLeft());
     }
 
     public CompletableFuture<InvocationResult> invoke(final Invocation call) {

@@ -1,0 +1,29 @@
+package io.berth.front.invoke;
+
+import io.berth.client.PayloadSource;
+import java.util.function.BooleanSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** The payload of a call, which also tells the cluster client whether its caller has left. */
+record CallPayload(DirectBuffer payloadBuffer, BooleanSupplier hasCallerLeft)
+        implements PayloadSource {
+    CallPayload(final Invocation call) {
+        this(new UnsafeBuffer(call.payload()), call.hasCallerLeft());
+    }
+
+    @Override
+    public int payloadOffset() {
+        return 0;
+    }
+
+    @Override
+    public int payloadLength() {
+        return payloadBuffer.capacity();
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return hasCallerLeft.getAsBoolean();
+    }
+}
