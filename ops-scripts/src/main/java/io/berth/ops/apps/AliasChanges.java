@@ -93,6 +93,7 @@ final class AliasChanges {
             provision(alias);
         }
         final FunctionVersions read = read();
+        cluster.cell.handovers().beforeAlias(read, alias.name(), route);
         cluster.cell.changeVersions(
                 "set it", versions -> versions.setAlias(read, alias.name(), route));
         provision(alias);

@@ -214,9 +214,17 @@ final class FunctionChanges {
         live.notes().setApplication(0, plan.application);
         live.notes().replace(spec.tags(), spec.allowsRecursion());
         final FunctionVersions edited = live.notes().store();
-        cluster.cell.changeVersions(
-                spec.position() == null ? "deploy it" : "deploy it from " + spec.position(),
-                versions -> versions.deploy(edited, stored));
+        cluster.cell
+                .handovers()
+                .ofFunction(
+                        stored.tenant(),
+                        stored.name(),
+                        () ->
+                                cluster.cell.changeVersions(
+                                        spec.position() == null
+                                                ? "deploy it"
+                                                : "deploy it from " + spec.position(),
+                                        versions -> versions.deploy(edited, stored)));
     }
 
     /** Deleting a function rejects its queued calls, so this lets them start and end first. */

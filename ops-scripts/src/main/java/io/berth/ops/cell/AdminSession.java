@@ -15,6 +15,7 @@ import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
+import io.berth.client.Handovers;
 import io.berth.client.HeldCallsInfo;
 import io.berth.client.InvocationInfo;
 import io.berth.client.PolicyInfo;
@@ -111,7 +112,18 @@ public class AdminSession implements AutoCloseable {
             final String what = "create function " + settings.tenant() + "/" + settings.name();
             final DeployOptions together = isAtomic ? options : DeployOptions.NONE;
             final AdminReply reply =
-                    asking(what, () -> client.versions().deploy(read, settings, together));
+                    handovers()
+                            .ofFunction(
+                                    settings.tenant(),
+                                    settings.name(),
+                                    () ->
+                                            asking(
+                                                    what,
+                                                    () ->
+                                                            client.versions()
+                                                                    .deploy(
+                                                                            read, settings,
+                                                                            together)));
             if (reply.reason() == RejectReason.ALREADY_EXISTS) {
                 return false;
             }
@@ -121,6 +133,14 @@ public class AdminSession implements AutoCloseable {
             applySeparately(settings, options);
         }
         return true;
+    }
+
+    public Handovers handovers() {
+        return new Handovers(this::askForHandover);
+    }
+
+    private <T> T askForHandover(final Function<AdminClient, T> request) {
+        return ask("prepare the change", request);
     }
 
     private void applySeparately(final FunctionSettings settings, final DeployOptions options) {
@@ -335,7 +355,12 @@ public class AdminSession implements AutoCloseable {
 
     /** Drains a worker. A zero deadline lets running calls finish. */
     public void drainWorker(final String worker, final Duration deadline) {
-        order("drain worker " + worker, () -> client.drainWorker(worker, deadline));
+        handovers()
+                .ofAllFunctions(
+                        () ->
+                                order(
+                                        "drain worker " + worker,
+                                        () -> client.drainWorker(worker, deadline)));
     }
 
     public void forgetWorker(final String worker) {
@@ -356,7 +381,12 @@ public class AdminSession implements AutoCloseable {
 
     /** Drains all workers of a zone. A zero deadline lets running calls finish. */
     public void evacuateZone(final int zone, final Duration deadline) {
-        order("evacuate zone " + zone, () -> client.evacuateZone(zone, deadline));
+        handovers()
+                .ofAllFunctions(
+                        () ->
+                                order(
+                                        "evacuate zone " + zone,
+                                        () -> client.evacuateZone(zone, deadline)));
     }
 
     /** Ends the evacuation of a zone. */

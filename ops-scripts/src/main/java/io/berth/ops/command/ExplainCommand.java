@@ -101,6 +101,7 @@ public final class ExplainCommand extends CellCommand {
                             out.printf("%nmost recent call:%n");
                             tell(newest);
                         });
+        DemandText.add(connection.anyNode(), tenant, subject, report, out);
         return report;
     }
 

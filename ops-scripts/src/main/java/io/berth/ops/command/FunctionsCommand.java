@@ -295,6 +295,7 @@ public final class FunctionsCommand {
                     output.tell("berth: " + ex.getMessage());
                 }
             }
+            DemandText.add(connection.anyNode(), function.tenant(), function.name(), report, out);
             addActivity(report);
             return report;
         }

@@ -324,7 +324,14 @@ final class VersionCommands {
                                     .settings()
                                     .code());
             final FunctionInfo before = cell.describeFunction(read.tenant(), read.name());
-            cell.changeVersions("roll back " + title(read), it -> it.rollBack(read, target));
+            cell.handovers()
+                    .ofFunction(
+                            read.tenant(),
+                            read.name(),
+                            () ->
+                                    cell.changeVersions(
+                                            "roll back " + title(read),
+                                            it -> it.rollBack(read, target)));
             out.println(
                     title(read)
                             + " is rolled back to "
@@ -394,6 +401,7 @@ final class VersionCommands {
         if (read.find(alias) != null) {
             checkProvisioned(route, read.find(alias).provisioned());
         }
+        cell.handovers().beforeAlias(read, alias, route);
         cell.changeVersions("set alias " + alias, it -> it.setAlias(read, alias, route));
     }
 

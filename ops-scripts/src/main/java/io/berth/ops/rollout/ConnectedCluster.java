@@ -3,6 +3,7 @@ package io.berth.ops.rollout;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminReply;
 import io.berth.client.FunctionVersions;
+import io.berth.client.Handovers;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
 import io.berth.control.activity.ActivityQuery;
@@ -46,6 +47,7 @@ public final class ConnectedCluster implements RolloutCluster, AutoCloseable {
 
     @Override
     public boolean setAlias(final FunctionVersions read, final String alias, final Route route) {
+        new Handovers(this::askForHandover).beforeAlias(read, alias, route);
         final AdminReply reply =
                 ask("set alias " + alias, client -> client.versions().setAlias(read, alias, route));
         if (!reply.isDone() && reply.reason() != RejectReason.ALREADY_EXISTS) {
@@ -67,6 +69,10 @@ public final class ConnectedCluster implements RolloutCluster, AutoCloseable {
             close();
             throw ex;
         }
+    }
+
+    private <T> T askForHandover(final Function<AdminClient, T> request) {
+        return ask("prepare the change", request);
     }
 
     private AdminSession session() {

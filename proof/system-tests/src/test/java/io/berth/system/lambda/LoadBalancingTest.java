@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.system.Installed;
+import io.berth.system.Said;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,9 +15,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -98,6 +101,46 @@ class LoadBalancingTest {
         IntStream.range(0, 24).forEach(i -> deploy("cold" + i));
 
         assertEquals(Set.of(200), statuses(callers(24, 1, caller -> "cold" + caller, "{}")));
+    }
+
+    @Test
+    void shouldShowABacklogAndRedeployUnderItWithoutAFailedCall() {
+        deployAndMeasure("redeployed");
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final CompletableFuture<Void> load =
+                CompletableFuture.runAsync(
+                        () -> {
+                            while (!isOver.get()) {
+                                assertEquals(
+                                        Set.of(200),
+                                        statuses(callers(24, 4, caller -> "redeployed", "{}")));
+                            }
+                        });
+        try {
+            cell.await(
+                    "explain to name the cap",
+                    () ->
+                            Said.run(
+                                            "explain redeployed --dir",
+                                            cell.cluster().directory().toString())
+                                    .toString()
+                                    .contains("capped by its share of the CPU"));
+            final Set<String> former = sandboxesOf("redeployed");
+            lambda.updateFunctionConfiguration(
+                    request -> request.functionName("redeployed").timeout(59));
+            cell.await(
+                    "only new sandboxes",
+                    () -> Collections.disjoint(former, sandboxesOf("redeployed")));
+        } finally {
+            isOver.set(true);
+        }
+        load.join();
+    }
+
+    private static Set<String> sandboxesOf(final String function) {
+        return callers(4, 1, caller -> function, "{}").stream()
+                .map(HttpResponse::body)
+                .collect(Collectors.toSet());
     }
 
     private static Set<Integer> statuses(final List<HttpResponse<String>> responses) {
