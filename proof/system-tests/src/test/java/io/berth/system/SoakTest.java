@@ -41,14 +41,16 @@ class SoakTest {
         final Said said =
                 Said.run(
                         "soak --start --nodes 1 --workers 1 --runtime python --functions 1 --rate 20"
-                                + " --duration 2s --warm-up 2s --json="
+                                + " --duration 16s --deploy-every 10s --stall-every 10s --warm-up 2s --json="
                                 + file("http.json")
                                 + " --percentiles",
                         file("http.svg"));
 
         assertEquals(0, said.code(), said::toString);
         final JsonNode report = new ObjectMapper().readTree(Path.of(file("http.json")).toFile());
-        assertEquals(40, report.get("completed").asInt(), report::toString);
+        assertTrue(said.toString().contains("deployed soak-0"), said::toString);
+        assertTrue(said.toString().contains("paused front-end-0"), said::toString);
+        assertEquals(320, report.get("completed").asInt(), report::toString);
         assertEquals(0, report.get("damagedResults").asInt(), report::toString);
         assertTrue(report.at("/watch/processes/front-end-0/threads").asInt() > 1, report::toString);
         assertTrue(Files.readString(Path.of(file("http.svg"))).contains("<svg"));

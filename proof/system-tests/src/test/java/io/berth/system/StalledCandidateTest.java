@@ -48,9 +48,7 @@ class StalledCandidateTest {
                         return candidate.get() != null;
                     });
 
-            harness.strike(Signal.STOP, candidate.get());
-            harness.pass(STALL);
-            harness.strike(Signal.CONT, candidate.get());
+            harness.stall(candidate.get(), STALL);
 
             harness.awaitLeaderAfter(leader.term());
             final String log = Files.readString(candidate.get().logFile());

@@ -34,7 +34,7 @@ public final class BalanceBench implements AutoCloseable {
         Part.Layout layout = null;
         Testbed current = null;
         for (final Part part : parts) {
-            if (!part.layout().equals(layout)) {
+            if (!part.layout().equals(layout) || part == Part.OPEN_LOOP) {
                 layout = part.layout();
                 current = replaceTestbed();
                 current.start(layout);
@@ -58,6 +58,7 @@ public final class BalanceBench implements AutoCloseable {
                 case MIX -> new FurtherCases(on, ofPart).mix(peers);
                 case UNEQUAL -> new FurtherCases(on, ofPart).unequalWorkers(peers);
                 case FRONT_ENDS -> new FurtherCases(on, ofPart).twoFrontEnds(peers);
+                case OPEN_LOOP -> new OpenLoopCases(on, ofPart).run(peers);
                 default -> throw new IllegalStateException("no cases for " + part);
             }
         }

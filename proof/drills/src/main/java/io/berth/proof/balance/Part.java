@@ -10,7 +10,8 @@ public enum Part {
     LONG_CALLS(new Layout(2, 2, true), "haproxy", "python3"),
     MIX(new Layout(2, 2, true), "haproxy", "python3"),
     UNEQUAL(new Layout(2, 2, true), "haproxy", "python3"),
-    FRONT_ENDS(new Layout(2, 2, true), "haproxy", "python3");
+    FRONT_ENDS(new Layout(2, 2, true), "haproxy", "python3"),
+    OPEN_LOOP(new Layout(2, 1, false), "wrk", "nginx", "node");
 
     /**
      * The cluster that a part needs. Parts with equal layouts share a cluster.

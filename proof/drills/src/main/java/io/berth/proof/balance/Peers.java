@@ -47,7 +47,7 @@ final class Peers implements AutoCloseable {
             master_process off;
             pid nginx.pid;
             error_log stderr;
-            events {}
+            events { worker_connections 2048; }
             http {
                 access_log off;
                 client_body_temp_path body;

@@ -130,6 +130,20 @@ final class Rounds {
                         Bound.atLeast(atLeast)));
     }
 
+    /** Records the number of slow calls, whose ratio to the rate is in seconds of traffic. */
+    void slowCalls(final String name, final long calls, final double rate, final double atMost) {
+        comparisons.add(
+                new Comparison(
+                        part,
+                        name,
+                        "slow calls",
+                        "calls/s",
+                        calls,
+                        rate,
+                        calls / rate,
+                        Bound.atMost(atMost)));
+    }
+
     List<Comparison> comparisons() {
         return comparisons;
     }

@@ -1,6 +1,7 @@
 package io.berth.proof.balance;
 
 import io.berth.client.CellStatus;
+import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
@@ -121,13 +122,16 @@ final class Testbed extends Harness {
         final FunctionSettings settings =
                 FunctionSettings.defaults("default", name)
                         .with(draft -> draft.timeoutNs = TIMEOUT.toNanos());
-        createFunction(
-                ProcessFunctions.script(
-                        cluster(),
-                        settings,
-                        runtime,
-                        runtime == FunctionRuntime.NODE ? "app.js" : "app.py",
-                        source));
+        operator()
+                .deploy(
+                        operator().revisionOf(settings.tenant(), name),
+                        ProcessFunctions.script(
+                                cluster(),
+                                settings,
+                                runtime,
+                                runtime == FunctionRuntime.NODE ? "app.js" : "app.py",
+                                source),
+                        DeployOptions.NONE);
         return cluster().frontEnds().processes().stream()
                 .map(
                         frontEnd ->

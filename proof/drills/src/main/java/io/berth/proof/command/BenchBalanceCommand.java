@@ -37,7 +37,7 @@ final class BenchBalanceCommand extends ReportingCommand {
             names = "--only",
             paramLabel = "A,B,…",
             description =
-                    "Only these parts: haproxy, nginx, bursts, long-calls, mix, unequal, front-ends (default: all).")
+                    "Only these parts: haproxy, nginx, bursts, long-calls, mix, unequal, front-ends, open-loop (default: all).")
     private String only;
 
     @Option(

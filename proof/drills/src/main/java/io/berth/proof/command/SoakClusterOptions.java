@@ -89,6 +89,19 @@ final class SoakClusterOptions {
     private Duration snapshotEvery = Duration.ZERO;
 
     @Option(
+            names = "--deploy-every",
+            paramLabel = "DURATION",
+            description = "With --start: redeploy the next function every DURATION (at least 10s).")
+    private Duration deployEvery = Duration.ZERO;
+
+    @Option(
+            names = "--stall-every",
+            paramLabel = "DURATION",
+            description =
+                    "With --start: pause the next front end or worker for 0.5 s every DURATION (at least 10s).")
+    private Duration stallEvery = Duration.ZERO;
+
+    @Option(
             names = "--no-gc",
             description = "Fail if a local node collects garbage during the measurement.")
     private boolean noCollections;
@@ -116,6 +129,11 @@ final class SoakClusterOptions {
                 "--snapshot-every and --no-gc need a local cluster, not --ingress");
         checkInterval("--failover-every", failoverEvery);
         checkInterval("--snapshot-every", snapshotEvery);
+        Checks.check(
+                start || deployEvery.isZero() && stallEvery.isZero(),
+                "--deploy-every and --stall-every need --start");
+        checkInterval("--deploy-every", deployEvery);
+        checkInterval("--stall-every", stallEvery);
         Checks.check(!start || workers >= 1, "--workers is at least 1");
         Checks.check(
                 failoverEvery.isZero() || nodes >= 3, "--failover-every needs at least 3 nodes");
@@ -153,6 +171,8 @@ final class SoakClusterOptions {
                         }),
                 snapshotEvery,
                 noCollections,
-                settle);
+                settle,
+                deployEvery,
+                stallEvery);
     }
 }

@@ -344,6 +344,16 @@ public class Harness implements AutoCloseable {
         return strike(signal, List.of(victim));
     }
 
+    /** Pauses a process for this time. */
+    public final void stall(final LocalProcess process, final Duration time) {
+        strike(Signal.STOP, process);
+        try {
+            pass(time);
+        } finally {
+            strike(Signal.CONT, process);
+        }
+    }
+
     /** Kills all nodes, waits until they exit, and returns the time of the kill. */
     public final long killNodes() {
         final long strikeNs = strike(Signal.KILL, cluster.nodes());

@@ -1,8 +1,11 @@
 package io.berth.proof.soak;
 
+import io.berth.client.DeployOptions;
+import io.berth.client.FunctionSettings;
 import io.berth.history.HistoryReport;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
+import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LogPurge;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
@@ -24,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SoakMaintenance {
     private static final Duration TURN = Duration.ofMillis(100);
+    private static final Duration STALL = Duration.ofMillis(500);
     private static final Duration PURGE_LIMIT = Duration.ofSeconds(30);
 
     /** The usual maximum duration of a failover round. No round starts this close to the end. */
@@ -79,7 +83,7 @@ final class SoakMaintenance {
     }
 
     /** Runs failovers and snapshots as they become due, until the load has finished. */
-    void untilOver(final SoakReporter reporter) {
+    void untilOver(final SoakReporter reporter, final List<FunctionSettings> functions) {
         final FailoverRounds strike =
                 gap == null
                         ? null
@@ -89,6 +93,8 @@ final class SoakMaintenance {
         final long endNs = startNs + settings.length().toNanos();
         long strikes = 1;
         long shots = 1;
+        int deployments = 0;
+        int stalls = 0;
         while (!load.isOver()) {
             harness.failIfClosed();
             reporter.failIfBroken();
@@ -104,6 +110,12 @@ final class SoakMaintenance {
                     && endNs - nowNs > 0) {
                 shots++;
                 snapshot();
+            } else if (isDue(settings.maintenance().deployEvery(), deployments + 1, startNs, nowNs)
+                    && endNs - nowNs > 0) {
+                deploy(functions.get(deployments % functions.size()), ++deployments);
+            } else if (isDue(settings.maintenance().stallEvery(), stalls + 1, startNs, nowNs)
+                    && endNs - nowNs > 0) {
+                stall(stalls++);
             }
             Await.until(TURN, load::isOver);
         }
@@ -113,6 +125,26 @@ final class SoakMaintenance {
     private static boolean isDue(
             final Duration every, final long number, final long startNs, final long nowNs) {
         return !every.isZero() && nowNs - startNs >= number * every.toNanos();
+    }
+
+    /** Changes the function's timeout, which replaces its sandboxes as new code does. */
+    private void deploy(final FunctionSettings function, final int number) {
+        final AdminSession cell = harness.newOperator();
+        final long startNs = System.nanoTime();
+        cell.deploy(
+                cell.revisionOf(function.tenant(), function.name()),
+                function.with(s -> s.timeoutNs += TimeUnit.MILLISECONDS.toNanos(number)),
+                DeployOptions.NONE);
+        harness.step("deployed %s in %d ms", function.name(), Harness.msSince(startNs));
+    }
+
+    private void stall(final int number) {
+        final List<LocalProcess> processes =
+                new ArrayList<>(harness.cluster().frontEnds().processes());
+        processes.addAll(harness.cluster().workers());
+        final LocalProcess process = processes.get(number % processes.size());
+        harness.stall(process, STALL);
+        harness.step("paused %s for %d ms", process.name(), STALL.toMillis());
     }
 
     /** Takes a snapshot and purges the log. A failure, as after a leader change, is only logged. */

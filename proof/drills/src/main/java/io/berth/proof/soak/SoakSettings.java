@@ -54,10 +54,19 @@ public record SoakSettings(
             FailoverSettings strike,
             Duration snapshotEvery,
             boolean noCollections,
-            Duration settle) {
+            Duration settle,
+            Duration deployEvery,
+            Duration stallEvery) {
         /** No failovers and no snapshots; only resource growth is checked. */
         public static final Maintenance NONE =
-                new Maintenance(Duration.ZERO, null, Duration.ZERO, false, Duration.ofSeconds(30));
+                new Maintenance(
+                        Duration.ZERO,
+                        null,
+                        Duration.ZERO,
+                        false,
+                        Duration.ofSeconds(30),
+                        Duration.ZERO,
+                        Duration.ZERO);
 
         /** Returns whether failovers are injected. */
         public boolean strikes() {

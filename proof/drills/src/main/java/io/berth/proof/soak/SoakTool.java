@@ -163,7 +163,7 @@ public final class SoakTool extends Harness {
                     new SoakReporter(settings, load, meter, watch, progress).start()) {
                 final SoakMaintenance maintenance =
                         new SoakMaintenance(settings, this, load, gap, elections);
-                maintenance.untilOver(reporter);
+                maintenance.untilOver(reporter, created);
                 reporter.close();
                 reporter.failIfBroken();
                 failIfClosed();

@@ -42,7 +42,7 @@ class BenchBalanceCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--only=mix,ngnix | --only: there is no part 'ngnix'; choose haproxy, nginx, bursts, long-calls, mix, unequal or front-ends",
+                "--only=mix,ngnix | --only: there is no part 'ngnix'; choose haproxy, nginx, bursts, long-calls, mix, unequal, front-ends or open-loop",
                 "--rounds=0       | --rounds is 1 to 100",
                 "--turn=1500ms    | --turn must be whole seconds from 1s to 60s",
             })

@@ -1,0 +1,148 @@
+package io.berth.proof.balance;
+
+import io.berth.code.FunctionRuntime;
+import io.berth.proof.front.Turn;
+import io.berth.proof.front.Wrk;
+import io.berth.proof.harness.Harness;
+import io.berth.proof.load.BackgroundLoad;
+import io.berth.proof.load.EchoScript;
+import io.berth.proof.load.HttpLoadTarget;
+import io.berth.proof.load.LoadCall;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
+
+/** Calls an empty Node function without waiting for responses, at shares of nginx's throughput. */
+final class OpenLoopCases {
+    private static final int CONNECTIONS = 900;
+    private static final int CALLERS = 8;
+    private static final int COLD_FUNCTIONS = 40;
+    private static final long SLOW_NS = 50_000_000L;
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final Runnable NOTHING = () -> {};
+    private static final List<String> WARM = List.of("warm");
+
+    private final Testbed bed;
+    private final Rounds rounds;
+    private final Wrk wrk;
+    private final int turn;
+    private URI berth;
+    private long slowCalls;
+
+    OpenLoopCases(final Testbed bed, final Rounds rounds) throws IOException {
+        this.bed = bed;
+        this.rounds = rounds;
+        wrk = bed.wrk();
+        turn = rounds.turnSeconds();
+    }
+
+    void run(final Peers peers) throws IOException {
+        berth = deploy("warm", 1);
+        final URI nginx = peers.nginx(EchoScript.NODE.source());
+        closedLoop(nginx, turn);
+        final double capacity = closedLoop(nginx, turn);
+        final double rate = 0.15 * capacity;
+        count("a new cluster", WARM, 0.08 * capacity, NOTHING, 3);
+        closedLoop(berth, 10 * turn);
+        rounds.p99(
+                "steady",
+                rounds.inTurns(
+                        "steady",
+                        () -> offer(berth, WARM, rate, turn, NOTHING),
+                        "nginx",
+                        () -> offer(nginx, WARM, rate, turn, NOTHING)),
+                2.5);
+        count(
+                "the front end stalls",
+                WARM,
+                rate,
+                () ->
+                        bed.stall(
+                                bed.cluster().frontEnds().processes().get(0),
+                                Duration.ofMillis(500)),
+                1.5);
+        count("new code is deployed", WARM, rate, () -> deploy("warm", 2), 0.5);
+        deploy("cold", 1);
+        count("a cold function", List.of("cold"), rate, NOTHING, 1);
+        final double own = closedLoop(berth, 2 * turn);
+        final Turn overload =
+                rounds.run("overload", () -> offer(berth, WARM, 1.5 * own, 2 * turn, NOTHING));
+        rounds.once(
+                "1.5 times the capacity",
+                "calls/s",
+                overload.callsPerSecond(),
+                "8 callers",
+                own,
+                0.9);
+        count("after the overload", WARM, rate, NOTHING, 0.3);
+        final List<String> many =
+                IntStream.range(0, COLD_FUNCTIONS).mapToObj(i -> "cold-" + i).toList();
+        many.forEach(name -> deploy(name, 1));
+        count("40 cold functions", many, 0.04 * capacity, NOTHING, 4);
+    }
+
+    private URI deploy(final String name, final int revision) {
+        return bed.deploy(
+                        name,
+                        FunctionRuntime.NODE,
+                        EchoScript.NODE.source() + "// " + name + ' ' + revision + '\n')
+                .get(0);
+    }
+
+    private double closedLoop(final URI url, final int seconds) throws IOException {
+        return rounds.run("8 callers", () -> wrk.run(url, CALLERS, seconds)).callsPerSecond();
+    }
+
+    private void count(
+            final String name,
+            final List<String> functions,
+            final double rate,
+            final Runnable disturbance,
+            final double atMost)
+            throws IOException {
+        rounds.run(name, () -> offer(berth, functions, rate, 4 * turn, disturbance));
+        rounds.slowCalls(name, slowCalls, rate, atMost);
+    }
+
+    private Turn offer(
+            final URI url,
+            final List<String> functions,
+            final double rate,
+            final int seconds,
+            final Runnable disturbance) {
+        final PoissonArrivals arrivals = PoissonArrivals.of(rate, seconds, functions.size());
+        final Queue<LoadCall> ended = new ConcurrentLinkedQueue<>();
+        final HttpLoadTarget target =
+                new HttpLoadTarget(
+                        new InetSocketAddress(url.getHost(), url.getPort()),
+                        CONNECTIONS,
+                        functions,
+                        Long.BYTES,
+                        DEADLINE);
+        try (BackgroundLoad load = new BackgroundLoad(arrivals, target, DEADLINE, ended::add)) {
+            bed.pass(Duration.ofSeconds(seconds).dividedBy(5));
+            disturbance.run();
+            bed.await(
+                    Harness.LIMIT.plusSeconds(seconds), () -> "the calls to finish", load::isOver);
+            load.failIfBroken();
+            final long endNs = load.startNs() + TimeUnit.SECONDS.toNanos(seconds);
+            final List<LoadCall> results = ended.stream().filter(LoadCall::isOk).toList();
+            final Histogram latencies = new Histogram(3);
+            results.forEach(call -> latencies.recordValue(call.lengthNs()));
+            slowCalls = arrivals.size() - latencies.getCountBetweenValues(0, SLOW_NS);
+            return new Turn(
+                    (double) results.stream().filter(call -> call.endNs() - endNs < 0).count()
+                            / seconds,
+                    latencies.getValueAtPercentile(50) / 1e6,
+                    latencies.getValueAtPercentile(99) / 1e6,
+                    arrivals.size() - results.size());
+        }
+    }
+}
