@@ -1,6 +1,6 @@
 package io.berth.cluster;
 
-import io.berth.placement.demand.DemandBoard;
+import io.berth.demand.DemandBoard;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;

@@ -10,6 +10,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.berth.config.HeapUse;
+import io.berth.demand.DemandBoard;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.StateMachine;
 import io.berth.placement.state.FeatureLevel;
@@ -142,7 +143,7 @@ public final class PlacementClusteredService implements ClusteredService {
         storagePolicy = new StoragePolicyAdapter(storage, publisher);
         heart = heartFactory.apply(publisher);
         journal = heart.keepJournal();
-        demand = new DemandAdapter(journal.demand(), sessions, this::mayCall);
+        demand = new DemandAdapter(journal.showDemand(DemandBoard::new), sessions, this::mayCall);
         nodeMessages =
                 new NodeMessages(
                         publisher,

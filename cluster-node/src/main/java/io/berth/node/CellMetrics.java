@@ -1,10 +1,10 @@
 package io.berth.node;
 
 import io.berth.metrics.Samples;
-import io.berth.placement.demand.FunctionDemand;
 import io.berth.placement.view.CellOverview;
 import io.berth.placement.view.CellOverview.Latency;
 import io.berth.placement.view.CpuFigures;
+import io.berth.placement.view.FunctionDemand;
 import io.berth.wire.CpuLoad;
 import java.util.Arrays;
 import java.util.Locale;
@@ -161,7 +161,7 @@ final class CellMetrics {
         samples.add(
                 "berth_function_demand_cores",
                 "Cores that the arriving calls need",
-                demand.cores(),
+                cores(demand.millicores()),
                 labels);
         samples.add(
                 "berth_function_wanted_slots",

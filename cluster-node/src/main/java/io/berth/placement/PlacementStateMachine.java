@@ -2,7 +2,6 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.demand.DemandBoard;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.snapshot.SnapshotException;
@@ -29,6 +28,7 @@ import io.berth.placement.view.SandboxVisitor;
 import io.berth.placement.view.StateWalk;
 import io.berth.placement.view.TenantVisitor;
 import io.berth.placement.view.WorkerVisitor;
+import java.util.function.Function;
 
 /**
  * The replicated state machine, which decides which sandbox on which worker runs each invocation.
@@ -137,9 +137,9 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         return new CallJournal(core, entries);
     }
 
-    /** Returns an empty board for a simulation that keeps no journal. */
-    public DemandBoard newDemandBoard() {
-        return new DemandBoard(core);
+    /** Creates a reader of the state, for a simulation that keeps no journal. */
+    public <T> T newReader(final Function<PlacementCore, T> factory) {
+        return factory.apply(core);
     }
 
     @Override

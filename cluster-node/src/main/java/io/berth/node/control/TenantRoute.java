@@ -8,7 +8,7 @@ import io.berth.control.ControlRoute;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStatus;
-import io.berth.placement.demand.FunctionDemand;
+import io.berth.placement.view.FunctionDemand;
 import io.berth.placement.view.TenantOverview;
 import java.io.IOException;
 import java.util.List;

@@ -8,7 +8,6 @@ import io.berth.placement.PlacementCore;
 import io.berth.placement.PlacementObserver;
 import io.berth.placement.WaitLedger;
 import io.berth.placement.WaitLedger.Reading;
-import io.berth.placement.demand.DemandBoard;
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
@@ -27,6 +26,7 @@ import io.berth.schemas.protocol.StopCause;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -54,7 +54,7 @@ public final class CallJournal {
 
     private final SandboxNote[] sandboxes = new SandboxNote[NOTES];
     private final WaitLedger ledger;
-    private final DemandBoard demand;
+    private DemandView demand = DemandView.EMPTY;
 
     /** Parallel to {@link #open}: taken when a call is queued, and when it becomes a booking. */
     private final Reading[] callReadings = new Reading[NOTES];
@@ -80,7 +80,7 @@ public final class CallJournal {
         Arrays.setAll(open, i -> new CallNote());
         Arrays.setAll(sandboxes, i -> new SandboxNote());
         ledger = new WaitLedger(core);
-        demand = new DemandBoard(core);
+
         Arrays.setAll(callReadings, i -> new Reading());
         Arrays.setAll(startReadings, i -> new Reading());
         core.observer = new Recorder();
@@ -120,8 +120,11 @@ public final class CallJournal {
         return directory;
     }
 
-    public DemandBoard demand() {
-        return demand;
+    /** Creates the source of the demand that overviews show. It must not change the state. */
+    public <T extends DemandView> T showDemand(final Function<PlacementCore, T> factory) {
+        final T view = factory.apply(core);
+        demand = view;
+        return view;
     }
 
     /** Returns a view of the tenant, even if the cluster does not know that tenant. */

@@ -1,6 +1,5 @@
 package io.berth.placement.view;
 
-import io.berth.placement.demand.FunctionDemand;
 import io.berth.schemas.protocol.WorkerState;
 import java.util.List;
 import java.util.Map;

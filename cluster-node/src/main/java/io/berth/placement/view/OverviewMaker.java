@@ -4,8 +4,6 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.PlacementCore;
 import io.berth.placement.WaitLedger;
-import io.berth.placement.demand.DemandBoard;
-import io.berth.placement.demand.FunctionDemand;
 import io.berth.placement.state.CellTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
@@ -60,9 +58,9 @@ final class OverviewMaker {
 
     private final PlacementCore core;
     private final PlacementState state;
-    private final DemandBoard board;
+    private final DemandView board;
 
-    OverviewMaker(final PlacementCore core, final DemandBoard board) {
+    OverviewMaker(final PlacementCore core, final DemandView board) {
         this.board = board;
         this.core = core;
         state = core.state;

@@ -4,8 +4,6 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.PlacementCore;
 import io.berth.placement.WaitLedger;
-import io.berth.placement.demand.DemandBoard;
-import io.berth.placement.demand.FunctionDemand;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.IndexList;
 import io.berth.placement.state.IntColumn;
@@ -27,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,7 +47,7 @@ public final class TenantView {
     private final FunctionTable functions;
     private final FunctionTallies tallies;
     private final WaitLedger waits;
-    private final DemandBoard board;
+    private final DemandView board;
     private final String name;
     private final int tenant;
 
@@ -58,7 +55,7 @@ public final class TenantView {
             final PlacementCore core,
             final FunctionTallies tallies,
             final WaitLedger waits,
-            final DemandBoard board,
+            final DemandView board,
             final String name) {
         this.board = board;
         this.core = core;
@@ -337,10 +334,11 @@ public final class TenantView {
 
     /** Returns the demand for each version that a function's name, or an alias, includes. */
     public List<FunctionDemand> demandOf(final String function) {
-        return idsOf(function).stream()
-                .flatMap(ids -> ids.byVersion().values().stream())
-                .map(id -> board.describe(state.findFunction(id)))
-                .filter(Objects::nonNull)
-                .toList();
+        final List<FunctionDemand> all = new ArrayList<>();
+        for (final long id :
+                idsOf(function).map(FunctionIds::byVersion).orElse(Map.of()).values()) {
+            Optional.ofNullable(board.describe(state.findFunction(id))).ifPresent(all::add);
+        }
+        return all;
     }
 }

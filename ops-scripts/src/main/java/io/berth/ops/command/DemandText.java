@@ -5,7 +5,7 @@ import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.node.control.TenantRoute;
 import io.berth.ops.output.PlainText;
-import io.berth.placement.demand.FunctionDemand;
+import io.berth.placement.view.FunctionDemand;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -70,7 +70,7 @@ final class DemandText {
                 "%s: %d calls/s need %.2f cores; %d running, %d waiting; slots: %d%s",
                 demand.name(),
                 demand.callsPerSecond(),
-                demand.cores(),
+                demand.millicores() / 1e3,
                 demand.running(),
                 demand.backlog(),
                 demand.slots(),

@@ -1,8 +1,8 @@
 package io.berth.simulation;
 
+import io.berth.demand.DemandBoard;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
-import io.berth.placement.demand.DemandBoard;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.simulation.check.CheckFailure;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ public final class RecordedHeart {
     private final CallRecorder<PlacementOutput> recorder =
             new CallRecorder<>(PlacementOutput.class);
     private final PlacementStateMachine machine = new PlacementStateMachine(recorder.target());
-    final DemandBoard demand = machine.newDemandBoard();
+    final DemandBoard demand = machine.newReader(DemandBoard::new);
 
     /** Returns a new state machine loaded from the records of a snapshot. */
     public static RecordedHeart loadedFrom(final List<byte[]> records) {

@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-import io.berth.placement.demand.DemandBoard;
+import io.berth.demand.DemandBoard;
 import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.view.HeartView;
 import io.berth.simulation.view.StateView;

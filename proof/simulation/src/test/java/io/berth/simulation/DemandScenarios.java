@@ -117,10 +117,15 @@ final class DemandScenarios {
         begin(4_000, 4_000);
         scene.keepBusy(0, FUNCTION, 20, SECOND);
         scene.keepBusy(1, OTHER, 20, 1_500 * MS);
-        final long slots = heldTokens().size();
+        scene.calls.clear();
+        scene.pass(SECOND);
+        final long percent =
+                100
+                        * scene.calls.stream().filter(call -> call.function.equals(OTHER)).count()
+                        / scene.calls.size();
         expect(
-                slots >= 17 && slots <= 19,
-                "two tenants share eight cores with " + slots + " slots");
+                percent >= 30 && percent <= 70,
+                "two tenants share the CPU unequally: " + percent + " %");
         scene.expectAllRan();
     }
 

@@ -7,6 +7,7 @@ import io.berth.cluster.IngressAdapter;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.ServiceEvents;
+import io.berth.demand.DemandBoard;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.EgressMessage;
@@ -78,7 +79,9 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
         timer = time.new Alarm(() -> machine.timerFired(time.nowNs(), timerId));
         publisher = EgressPublisher.over(this, new PlacementCertifier(KeyFile.of(List.of())), this);
         ingress = new IngressAdapter(machine, this, this);
-        demand = new DemandAdapter(machine.newDemandBoard(), this, (session, function) -> true);
+        demand =
+                new DemandAdapter(
+                        machine.newReader(DemandBoard::new), this, (session, function) -> true);
         demand.onNewTerm(TERM);
         publisher.onNewTerm(TERM);
         machine.newTerm(time.nowNs(), TERM, 0, policies.featureLevel());

@@ -13,7 +13,7 @@ final class DemandMutants {
                     ofHeart(
                             "ignores the CPU cap",
                             "62",
-                            "demand/DemandBoard",
+                            "../demand/DemandBoard",
                             "Math.min(cap, step)",
                             "step",
                             "a backlog starts",
@@ -21,7 +21,7 @@ final class DemandMutants {
                     ofHeart(
                             "counts waiting as CPU time",
                             "62",
-                            "demand/SlotRule",
+                            "../demand/SlotRule",
                             "(cost.cpuNs() + OWN_CPU_NS)",
                             "cost.runNs()",
                             "beside idle CPUs",
@@ -29,7 +29,7 @@ final class DemandMutants {
                     ofHeart(
                             "caps a function that blocks",
                             "62",
-                            "demand/DemandBoard",
+                            "../demand/DemandBoard",
                             "2 * client.running",
                             "0",
                             "still wait",
@@ -37,7 +37,7 @@ final class DemandMutants {
                     ofHeart(
                             "leaves a second tenant only unused CPU",
                             "62",
-                            "demand/DemandBoard",
+                            "../demand/DemandBoard",
                             "Math.max(equal,",
                             "Math.max(0,",
                             "two tenants share",

@@ -1,4 +1,4 @@
-package io.berth.placement.demand;
+package io.berth.placement.view;
 
 import io.berth.schemas.protocol.RejectReason;
 
@@ -9,7 +9,7 @@ import io.berth.schemas.protocol.RejectReason;
  * @param wantedSlots the slots that the work needs.
  * @param slots the slots that the function should have.
  * @param cappedBy what keeps it from the wanted slots, or NONE.
- * @param cores the CPU that the arriving calls need.
+ * @param millicores the CPU that the arriving calls need.
  */
 public record FunctionDemand(
         String tenant,
@@ -20,4 +20,4 @@ public record FunctionDemand(
         long wantedSlots,
         long slots,
         RejectReason cappedBy,
-        double cores) {}
+        long millicores) {}

@@ -1,4 +1,4 @@
-package io.berth.placement.demand;
+package io.berth.demand;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
@@ -6,6 +6,8 @@ import io.berth.placement.PlacementCore;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
+import io.berth.placement.view.DemandView;
+import io.berth.placement.view.FunctionDemand;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -19,7 +21,7 @@ import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Keeps the clients' Demand reports, and gives each its part of a function's slots and limit. */
-public final class DemandBoard {
+public final class DemandBoard implements DemandView {
     private static final int MAX_REPORTS = 1 << 16;
     private static final long KEPT_NS = 2_500_000_000L;
 
@@ -352,7 +354,7 @@ public final class DemandBoard {
         }
     }
 
-    /** Returns the demand for a function or version, or null if no client has reported any. */
+    @Override
     public FunctionDemand describe(final int function) {
         sweep();
         final Entry entry = entries.get(state.functionId(function));
@@ -372,10 +374,10 @@ public final class DemandBoard {
                         core.limits.grantable(function)
                                 + functions.get(function, FunctionTable.IN_FLIGHT)),
                 entry.cappedBy,
-                callsPerSecond * (entry.cost.cpuNs() / 1e9));
+                Math.round(callsPerSecond * (entry.cost.cpuNs() / 1e6)));
     }
 
-    /** Returns the function's calls that wait in clients without a request. */
+    @Override
     public int heldFor(final int function, final boolean onlyForCpu) {
         sweep();
         final Entry entry = entries.get(state.functionId(function));
@@ -384,7 +386,7 @@ public final class DemandBoard {
                 : entry.held;
     }
 
-    /** Like {@link #heldFor} for all functions of a tenant, or of all tenants if it is -1. */
+    @Override
     public int heldCalls(final int tenant, final boolean onlyForCpu) {
         sweep();
         int held = 0;

@@ -1,4 +1,4 @@
-package io.berth.placement.demand;
+package io.berth.demand;
 
 import io.berth.schemas.protocol.DemandDecoder;
 
