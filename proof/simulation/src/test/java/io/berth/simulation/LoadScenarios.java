@@ -429,6 +429,9 @@ final class LoadScenarios {
         scene.world.cluster.raiseLevel();
         scene.scenario.changeLeader(50 * MS, 0);
         scene.keepBusy(0, FUNCTION, 8, 1_500 * MS);
+        // Calls that wait get new placements on both workers.
+        scene.waits(OTHER, 200 * MS);
+        scene.keepBusy(0, OTHER, 12, SECOND);
         expect(scene.count(LoadEvent.REPORTS) > 0, "no report at level 3");
         scene.expectAllRan();
     }
@@ -438,6 +441,8 @@ final class LoadScenarios {
     /** The client has two bookings or more on each worker, and then makes two calls at a time. */
     private void spread() {
         begin(true, 2, 1_000, 1_000);
+        // Advice would leave the client too few bookings to choose from.
+        scene.rollBack(scene.world.clients.get(0), 3);
         scene.mayWait = true;
         scene.computes(FUNCTION, 20 * MS);
         scene.keepBusy(0, FUNCTION, 4, SECOND);
