@@ -196,7 +196,7 @@ class SimulateCommandTest {
         final Path json = directory.resolve("hot.json");
         final String command =
                 "simulate --hot-functions 5 --workers 3 --cores 2,4 --slow-workers 1 --cpu-use 40 --clients 2"
-                        + " --compare hybrid,previous, per-call,least-connections --json";
+                        + " --compare hybrid,previous,least-connections --json";
 
         assertEquals(0, execute(List.of(command.split(" ")), json.toString()), err());
 
