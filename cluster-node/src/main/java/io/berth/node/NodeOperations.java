@@ -7,11 +7,16 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.berth.cluster.ServiceCounters;
 import java.io.File;
+import java.io.IOException;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
+import org.agrona.LangUtil;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
@@ -46,7 +51,7 @@ public final class NodeOperations implements AutoCloseable {
         if (!file.exists() || file.length() == 0) {
             throw new IllegalStateException("no node runs in " + aeronDir);
         }
-        final MappedByteBuffer mapping = IoUtil.mapExistingFile(file, "counters");
+        final MappedByteBuffer mapping = map(file.toPath());
         final int version =
                 CncFileDescriptor.createMetaDataBuffer(mapping)
                         .getInt(CncFileDescriptor.cncVersionOffset(0));
@@ -55,6 +60,21 @@ public final class NodeOperations implements AutoCloseable {
             throw new IllegalStateException("the node in " + aeronDir + " is still starting");
         }
         return new NodeOperations(mapping);
+    }
+
+    /**
+     * Unlike Agrona's method, this does not recreate a file that a stopping node has just deleted.
+     */
+    private static MappedByteBuffer map(final Path file) {
+        try (FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            return channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
+        } catch (final NoSuchFileException deleted) {
+            throw new IllegalStateException("no node runs in " + file.getParent(), deleted);
+        } catch (final IOException problem) {
+            LangUtil.rethrowUnchecked(problem);
+            return null;
+        }
     }
 
     public static NodeStatus readStatus(final Path aeronDir) {

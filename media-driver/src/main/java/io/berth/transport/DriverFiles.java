@@ -71,8 +71,9 @@ final class DriverFiles {
         }
     }
 
+    /** Ignores an empty file, which a reader of release 0.3 can leave while its node stops. */
     static boolean areIn(final Path directory) {
-        return Files.exists(directory.resolve(CncFileDescriptor.CNC_FILE));
+        return directory.resolve(CncFileDescriptor.CNC_FILE).toFile().length() > 0;
     }
 
     static boolean areOfNode(final Path directory) {

@@ -114,6 +114,15 @@ class DriverDirectoryTest {
     }
 
     @Test
+    void shouldTakeADirectoryInWhichAReaderRecreatedAnEmptyFile() throws IOException {
+        Files.createFile(Files.createDirectory(directory).resolve("cnc.dat"));
+
+        take().close();
+
+        assertFalse(Files.exists(directory));
+    }
+
+    @Test
     void shouldDeleteNothingThatCameWhileADriverRan() throws IOException {
         final Path file = directory.resolve("notes.txt");
         try (DriverDirectory taken = take()) {
