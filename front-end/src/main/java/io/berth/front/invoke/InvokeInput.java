@@ -97,8 +97,21 @@ public final class InvokeInput {
         try {
             return skim(payload) == null ? new byte[0] : payload;
         } catch (final IOException ex) {
-            throw LambdaError.invalidContent(NOT_JSON + ex.getMessage());
+            throw LambdaError.invalidContent(
+                    NOT_JSON + inLambdasWords(ex.getMessage(), payload[0] & 0xFF));
         }
+    }
+
+    /** Lambda's older Jackson calls a first byte that is no UTF-8 an unexpected character. */
+    private static String inLambdasWords(final String message, final int firstByte) {
+        return firstByte > Byte.MAX_VALUE && Character.isISOControl(firstByte)
+                ? message.replace(
+                                "Invalid UTF-8 start byte 0x" + Integer.toHexString(firstByte),
+                                "Unexpected character ((CTRL-CHAR, code "
+                                        + firstByte
+                                        + ")): expected a valid value (JSON String, Number, Array, Object or token 'null', 'true' or 'false')")
+                        .replace("column: 2]", "column: 1]")
+                : message;
     }
 
     /**
