@@ -20,4 +20,11 @@ public record FunctionDemand(
         long wantedSlots,
         long slots,
         RejectReason cappedBy,
-        long millicores) {}
+        long millicores) {
+    /**
+     * Returns the demand for a function on which no client reports, so that metrics have no gaps.
+     */
+    static FunctionDemand none(final String tenant, final String name) {
+        return new FunctionDemand(tenant, name, 0, 0, 0, 0, 0, RejectReason.NONE, 0);
+    }
+}

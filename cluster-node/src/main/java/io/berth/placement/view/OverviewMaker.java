@@ -25,7 +25,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Copies a {@link CellOverview} out of the state, between two entries. */
@@ -78,7 +78,12 @@ final class OverviewMaker {
                 final TenantUse tenant =
                         tenants.computeIfAbsent(
                                 state.tenants.get(owner, TenantTable.NAME), name -> tenant(owner));
-                Optional.ofNullable(board.describe(function)).ifPresent(demand::add);
+                demand.add(
+                        Objects.requireNonNullElse(
+                                board.describe(function),
+                                FunctionDemand.none(
+                                        tenant.name(),
+                                        state.functions.get(function, FunctionTable.NAME))));
                 functions.add(function(tenant.name(), function, tally, waits));
             }
         }
