@@ -304,6 +304,8 @@ class DutyCycleTest implements DutyCycle.Duty {
         }
         final Thread borrower = runnerOfJobFrom(loop);
         assertNotSame(own, borrower);
+        // A turn with work is followed by another, which could take the test's next job.
+        awaitIdleTurn();
         return borrower;
     }
 
