@@ -8,6 +8,10 @@ public final class BookingMark {
     private static final long MARK = 1L << 31;
     private static final long NS_OF_MS = 1_000_000L;
 
+    private static final long IDLE_STEP_NS = 1_000_000_000L;
+    private static final int RUNS_PER_IDLE_STEP = 250;
+    private static final int MAX_IDLE_STEPS = 5;
+
     private BookingMark() {}
 
     /** Returns the unsigned field value for a maximum duration. The placement's MAC covers it. */
@@ -23,5 +27,13 @@ public final class BookingMark {
     /** Returns the booking's maximum duration. */
     public static long durationNs(final long payloadLength) {
         return (payloadLength & MARK - 1) * NS_OF_MS;
+    }
+
+    /**
+     * Returns how long a booking may be idle after this many runs. Heavy use earns more time,
+     * because a backlog forms while a busy client waits for a new booking.
+     */
+    public static long idleLimitNs(final long runs) {
+        return IDLE_STEP_NS * Math.min(MAX_IDLE_STEPS, 1 + Math.max(0, runs) / RUNS_PER_IDLE_STEP);
     }
 }

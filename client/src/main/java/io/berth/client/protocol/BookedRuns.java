@@ -2,6 +2,7 @@ package io.berth.client.protocol;
 
 import io.berth.client.protocol.BookingPool.Line;
 import io.berth.client.protocol.RequestSlot.Phase;
+import io.berth.wire.BookingMark;
 
 /**
  * Assigns calls to bookings, which are leases on concurrency slots (rules 44 and 45), and releases
@@ -24,8 +25,8 @@ final class BookedRuns {
     /** How much newer a booked call may be than a call it overtakes that awaits a request slot. */
     static final long OVERTAKEN_NS = 5_000_000L;
 
-    /** A worker in contact with the leader ends an idle booking within this time. */
-    private static final long OVERDUE_NS = 1_500_000_000L;
+    /** A worker in contact with the leader ends an idle booking at most this late. */
+    private static final long OVERDUE_NS = 500_000_000L;
 
     private final ClientCore core;
     private final RequestSender sender;
@@ -116,7 +117,9 @@ final class BookedRuns {
 
     /** Cancels an idle booking that its worker should have ended by now: the worker may be dead. */
     void onStillPlaced(final long nowNs, final RequestSlot slot) {
-        if (slot.phase() == Phase.BOOKED && nowNs - slot.idleSinceNs >= OVERDUE_NS) {
+        if (slot.phase() == Phase.BOOKED
+                && nowNs - slot.idleSinceNs
+                        >= BookingMark.idleLimitNs(slot.placement.sequence) + OVERDUE_NS) {
             sender.cancelOpen(nowNs, slot);
         }
     }

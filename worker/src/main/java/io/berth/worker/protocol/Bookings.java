@@ -13,8 +13,8 @@ import java.util.ArrayList;
  * booking never ends during a run.
  */
 final class Bookings {
-    /** A booking ends after it has been idle for this long. */
-    static final long IDLE_NS = 1_000_000_000L;
+    /** How long a recalled booking waits for its first run. */
+    private static final long IDLE_NS = BookingMark.idleLimitNs(0);
 
     /** A recalled booking that is still running after this time is reported to the balancer. */
     private static final long RUNS_NS = 5_000_000L;
@@ -278,7 +278,8 @@ final class Bookings {
                 && (nowNs - booking.expiresNs >= 0
                         || !booking.slot.isRunning()
                                 && !booking.slot.isReceiving(booking.token)
-                                && nowNs - booking.idleSinceNs >= IDLE_NS);
+                                && nowNs - booking.idleSinceNs
+                                        >= BookingMark.idleLimitNs(booking.lastRun));
     }
 
     private void event(

@@ -16,6 +16,8 @@ import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs under a booking, and how it ends (rules 45, 48 and 49). */
 class WorkerBookingsTest extends BookedSlot {
@@ -219,6 +221,19 @@ class WorkerBookingsTest extends BookedSlot {
         }
         assertEquals(
                 WorkerEventKind.BOOKING_ENDED, early.events.get(early.events.size() - 1).kind());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"249, 1000", "250, 2000", "3000, 5000"})
+    void shouldKeepAnIdleBookingLongerAfterManyRuns(final int runs, final int idleMs) {
+        for (int number = 1; number <= runs; number++) {
+            run(number);
+            ended();
+        }
+        pass(idleMs - 100);
+        assertEquals(List.of(), words());
+        pass(200);
+        assertEquals(List.of(endedAfter(runs)), words());
     }
 
     @Test
