@@ -29,6 +29,9 @@ final class SparePolicy<K> {
     /** The pause after a kind's first failure. Each further one doubles it. */
     static final long FIRST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A busy worker starts a spare only this long after its last start, to protect its calls. */
+    static final long BUSY_PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
+
     private static final int MAX_DOUBLINGS = 10;
     private static final int CORE = 1_000;
 
@@ -40,6 +43,7 @@ final class SparePolicy<K> {
     private long freeMb;
     private int starting;
     private long quietNs;
+    private long busyPauseEndNs;
     private int cores = CORE;
     private int idle = CORE;
 
@@ -55,6 +59,7 @@ final class SparePolicy<K> {
         this.perKind = perKind;
         freeMb = workerMemoryMb;
         quietNs = nowNs;
+        busyPauseEndNs = nowNs;
     }
 
     /** Notes that a function of this kind starts, or is expected to. */
@@ -90,6 +95,11 @@ final class SparePolicy<K> {
     void onStartOver(final long nowNs) {
         starting--;
         quietNs = nowNs + QUIET_NS;
+        onSpareStarted(nowNs);
+    }
+
+    void onSpareStarted(final long nowNs) {
+        busyPauseEndNs = nowNs + BUSY_PAUSE_NS;
     }
 
     void onEnd(final Use use, final int memoryMb, final long nowNs) {
@@ -166,7 +176,9 @@ final class SparePolicy<K> {
      */
     private boolean hasIdleCpu(final long nowNs) {
         final boolean isQuiet = starting == 0 && nowNs - quietNs >= 0;
-        return idle >= (isQuiet ? Math.min(cores, CORE) / 4 : (starting + 2L) * CORE);
+        final int needed =
+                nowNs - busyPauseEndNs >= 0 ? Math.min(cores, CORE) / 4 : Math.min(cores / 2, CORE);
+        return idle >= (isQuiet ? needed : (starting + 2L) * CORE);
     }
 
     /** Returns the time after which a decision may change without an event, or 0 if none can. */

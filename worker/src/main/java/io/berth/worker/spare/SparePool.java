@@ -290,6 +290,7 @@ public final class SparePool implements AutoCloseable {
         final Waiting waiting = new Waiting(kind, spare, handover);
         synchronized (this) {
             ready.add(waiting);
+            policy.onSpareStarted(System.nanoTime());
             discardSurplus();
         }
         guest.end().thenRun(() -> onDeath(waiting));

@@ -79,6 +79,21 @@ class SparePolicyTest {
     }
 
     @Test
+    void shouldSpaceOutSparesOnABusyWorker() {
+        policy.onStart("a", 128, nowNs);
+        policy.onStartOver(nowNs);
+        policy.onLoad(2_000, 999);
+        nowNs += SparePolicy.BUSY_PAUSE_NS - 1;
+        assertEquals("", refill());
+        assertEquals("a", policy.nextRefill(kind -> 0, ++nowNs));
+
+        policy.onSpareStarted(nowNs);
+        assertEquals("", refill());
+        policy.onLoad(2_000, 1_000);
+        assertEquals("aa", refill());
+    }
+
+    @Test
     void shouldGiveMemoryToSandboxesAndTakeItBack() {
         policy.onUse("a", nowNs);
         policy.onUse("b", nowNs);
