@@ -48,4 +48,9 @@ final class ClientDemand {
     double occupiedSlots() {
         return callsPerSecond * ((meanRunNs + transitNs) / 1e9);
     }
+
+    /** Returns the time that one slot would take for the backlog. */
+    double backlogNs() {
+        return (double) backlog * (meanRunNs + transitNs);
+    }
 }

@@ -186,10 +186,19 @@ public final class DemandBoard implements DemandView {
         final boolean yields =
                 ready > 0 && !entry.isUnserved && unserved > 0 && !cpuOf(function).hasIdle();
         entry.isUnserved = ready == 0;
-        return Math.max(
+        final int paid =
                 Math.max(
                         functions.get(function, FunctionTable.IN_FLIGHT),
-                        Math.max(1, kept) * perSandbox),
+                        Math.max(1, kept) * perSandbox);
+        if (gainsLittle
+                && SlotRule.suffice(
+                        ready,
+                        entry.sum(ClientDemand::occupiedSlots),
+                        entry.sum(ClientDemand::backlogNs))) {
+            return paid;
+        }
+        return Math.max(
+                paid,
                 gainsLittle || yields
                         ? SlotRule.slowStep(ready, cores, state.nowNs() - entry.backlogSinceNs)
                         : SlotRule.fastStep(ready, cores));

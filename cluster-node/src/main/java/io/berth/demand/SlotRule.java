@@ -38,6 +38,9 @@ final class SlotRule {
     /** How long a backlog must last before a function that gains little from slots gets more. */
     private static final long LASTING_NS = 1_000_000_000L;
 
+    /** A backlog that the ready slots serve within this time is no reason for a start. */
+    private static final double BLIP_NS = 20e6;
+
     private SlotRule() {}
 
     /** Returns the slots for a client's arrivals and backlog, with headroom. */
@@ -106,6 +109,12 @@ final class SlotRule {
                 > ((client.meanRunNs == 0 ? FIRST_CALL_NS : BLOCKED_AFTER_NS)
                                 + BLOCKED_AFTER_RUNS * (cost.runNs() + client.transitNs))
                         * Math.max(1, load);
+    }
+
+    /** Whether the ready slots are mostly unused, and would soon have served the backlog. */
+    static boolean suffice(
+            final int readySlots, final double occupiedSlots, final double backlogNs) {
+        return 2 * occupiedSlots < readySlots && backlogNs < BLIP_NS * readySlots;
     }
 
     private static double slotNs(final ClientDemand client, final CallCost cost) {

@@ -3,12 +3,15 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.CpuLoad.ONE;
 
+import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.StartCause;
+import io.berth.wire.CpuLoad;
 
 /**
  * Moves hot functions off overloaded or slow workers (rule 58). It starts a spare sandbox on a
@@ -30,6 +33,9 @@ public final class Rebalancer {
 
     /** Maximum number of surplus bookings revoked per worker report. */
     private static final int MAX_SURPLUS_ENDED = 8;
+
+    /** Calls with less CPU time gain too little from a move to pay for a start. */
+    private static final long BRIEF_CPU_NS = 1_000_000L;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -72,11 +78,12 @@ public final class Rebalancer {
         final int zone = invocations.get(booking, InvocationTable.ZONE);
         final int idle = core.warm.take(function, zone);
         if (idle != NONE
-                && isWorthMoving(function, slowdown, core.loads.slowdown(workerOf(idle)))) {
+                && isWorthMoving(function, slowdown, core.loads.slowdown(workerOf(idle)))
+                && mayMove(function, worker, workerOf(idle))) {
             hasMoved = true;
             core.invocations.revoke(booking);
         } else {
-            startElsewhere(function, zone, slowdown);
+            startElsewhere(function, worker, zone, slowdown);
         }
     }
 
@@ -86,7 +93,7 @@ public final class Rebalancer {
         if (share > 0 && state.cpu.isKnown()) {
             final int slowdown = core.loads.slowdown(worker, share);
             if (slowdown >= GAIN && isWorthMoving(function, slowdown, ONE)) {
-                startElsewhere(function, zone, slowdown);
+                startElsewhere(function, worker, zone, slowdown);
             }
         }
     }
@@ -96,7 +103,8 @@ public final class Rebalancer {
                 >= core.loads.callSlowdown(function, to) * GAIN;
     }
 
-    private void startElsewhere(final int function, final int zone, final int slowdown) {
+    private void startElsewhere(
+            final int function, final int from, final int zone, final int slowdown) {
         if (!mayStart(function)) {
             return;
         }
@@ -105,6 +113,7 @@ public final class Rebalancer {
         final int there = worker == NONE ? Integer.MAX_VALUE : core.loads.slowdown(worker);
         if (worker != NONE && core.loads.hasUnclaimedCore(worker)) {
             if (isWorthMoving(function, slowdown, there)
+                    && mayMove(function, from, worker)
                     && !core.startFailures.isSuspectFor(function, worker)) {
                 functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + START_PAUSE_NS);
                 core.scaleUp.take(function);
@@ -132,6 +141,19 @@ public final class Rebalancer {
                 && !core.capacity.isContended()
                 && !core.startFailures.isBackingOff(function)
                 && core.scaleUp.untilNextNs(function) == 0;
+    }
+
+    /** From level 4, brief calls leave only a saturated worker, and only for a clearly idle one. */
+    private boolean mayMove(final int function, final int from, final int to) {
+        final long cpuNs =
+                (functions.get(function, FunctionTable.SOLO_RUN_NS) + CpuLoad.HANDOVER_NS)
+                        / ONE
+                        * core.loads.share(function);
+        return !state.level.isAtLeast(FeatureLevel.DEMAND)
+                || cpuNs >= BRIEF_CPU_NS
+                || !core.loads.hasIdleCpu(from)
+                        && state.workers.get(to, WorkerTable.IDLE_CPU)
+                                >= Math.min(2 * ONE, state.workers.get(to, WorkerTable.CORES)) / 2;
     }
 
     private int workerOf(final int sandbox) {

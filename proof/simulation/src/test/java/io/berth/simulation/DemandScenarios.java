@@ -18,15 +18,26 @@ final class DemandScenarios {
     static final Map<String, Consumer<DemandScenarios>> ALL =
             new TreeMap<>(
                     Map.of(
-                            "a backlog of a computing function", DemandScenarios::backlog,
-                            "a backlog of a waiting function", DemandScenarios::waiting,
-                            "an advised function that blocks", DemandScenarios::blocks,
-                            "advised bookings that begin to compute", DemandScenarios::surplus,
-                            "a backlog beyond a limit", DemandScenarios::limit,
-                            "two tenants with backlogs", DemandScenarios::tenants,
-                            "a deployment with a handover", DemandScenarios::deployment,
-                            "a handover that nobody ends", DemandScenarios::forgottenHandover,
-                            "a drain with a handover", DemandScenarios::drain));
+                            "a backlog of a computing function",
+                            DemandScenarios::backlog,
+                            "a backlog of a waiting function",
+                            DemandScenarios::waiting,
+                            "an advised function that blocks",
+                            DemandScenarios::blocks,
+                            "advised bookings that begin to compute",
+                            DemandScenarios::surplus,
+                            "a backlog beyond a limit",
+                            DemandScenarios::limit,
+                            "two tenants with backlogs",
+                            DemandScenarios::tenants,
+                            "a deployment with a handover",
+                            DemandScenarios::deployment,
+                            "a handover that nobody ends",
+                            DemandScenarios::forgottenHandover,
+                            "brief calls beside other programs",
+                            DemandScenarios::briefCalls,
+                            "a drain with a handover",
+                            DemandScenarios::drain));
 
     private final Tampering tampering;
     private LoadScene scene;
@@ -95,6 +106,20 @@ final class DemandScenarios {
         scene.computes(FUNCTION, 10 * MS);
         scene.expectWithin(4 * SECOND, () -> heldTokens().size() <= 4, "surplus bookings stay");
         scene.expectAllRan();
+    }
+
+    private void briefCalls() {
+        begin(1_000, 1_000);
+        scene.computes(FUNCTION, MS / 2);
+        scene.keepBusy(0, FUNCTION, 1, SECOND);
+        final SimulatedWorker first = scene.busyWorker();
+        first.cpu().loseToOthers(550);
+        scene.pass(3 * SECOND);
+        expect(scene.sandboxes() == 1, "brief calls leave a worker with idle CPU");
+
+        first.cpu().loseToOthers(900);
+        scene.pass(3 * SECOND);
+        expect(scene.runsOf(first, 300 * MS) == 0, "brief calls stay on a worker without CPU");
     }
 
     private void limit() {

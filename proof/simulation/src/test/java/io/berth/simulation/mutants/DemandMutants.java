@@ -42,6 +42,14 @@ final class DemandMutants {
                             "Math.max(0,",
                             "two tenants share",
                             judged("two tenants with backlogs")),
+                    ofHeart(
+                            "moves brief calls beside idle CPU",
+                            "58",
+                            "Rebalancer",
+                            "!core.loads.hasIdleCpu(from)",
+                            "true",
+                            "brief calls leave",
+                            judged("brief calls beside other programs")),
                     ofClient(
                             "ignores the advised slots",
                             "63",
