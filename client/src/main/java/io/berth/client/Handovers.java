@@ -19,6 +19,12 @@ public final class Handovers {
     private static final int FEATURE_LEVEL = 4;
     private static final long LONGEST_WAIT_NS = 10_000_000_000L;
     private static final long POLL_NS = 50_000_000L;
+
+    /** Starts are spread over this many steps, so that they do not take all CPU from the calls. */
+    private static final int STEPS = 4;
+
+    private static final int POLLS_PER_STEP = 3;
+
     private static final int MAX_SANDBOXES = 0xFFFE;
 
     private final Session session;
@@ -87,7 +93,7 @@ public final class Handovers {
         }
         return Math.min(
                 Math.min(function.busy(), function.bookings().held()),
-                2 * function.bookings().running() + 2);
+                2 * function.bookings().running() + 4);
     }
 
     private List<Target> supported(final Stream<Target> targets) {
@@ -120,8 +126,9 @@ public final class Handovers {
     private void prepare(final List<Target> targets) {
         final long startNs = System.nanoTime();
         final List<Target> pending = new ArrayList<>(targets);
-        while (true) {
-            pending.removeIf(target -> step(target, HandoverStep.PREPARE) == 0);
+        for (int polls = 0; ; polls++) {
+            final int steps = Math.min(STEPS, 1 + polls / POLLS_PER_STEP);
+            pending.removeIf(target -> isPrepared(target, steps));
             if (pending.isEmpty()
                     || System.nanoTime() - startNs > LONGEST_WAIT_NS
                     || Thread.currentThread().isInterrupted()) {
@@ -129,6 +136,13 @@ public final class Handovers {
             }
             LockSupport.parkNanos(POLL_NS);
         }
+    }
+
+    private boolean isPrepared(final Target target, final int steps) {
+        final Target part =
+                new Target(
+                        target.tenant, target.name, (target.sandboxes * steps + STEPS - 1) / STEPS);
+        return step(part, HandoverStep.PREPARE) == 0 && part.sandboxes == target.sandboxes;
     }
 
     /** Returns the sandboxes that are not ready. A failed step must not fail a committed change. */
