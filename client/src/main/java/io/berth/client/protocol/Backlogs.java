@@ -14,8 +14,11 @@ final class Backlogs {
 
     private static final long CHECK_INTERVAL_NS = 100_000_000L;
 
-    /** How long the newest calls go first after a call has waited in vain. */
-    private static final long NEWEST_FIRST_NS = 3_000_000_000L;
+    /**
+     * Behind this many calls, a caller that has left counts at once. It may have waited for its
+     * connection.
+     */
+    private static final int LONG_BACKLOG = 256;
 
     private final ClientCore core;
     private final CallCompleter completer;
@@ -140,7 +143,8 @@ final class Backlogs {
             return false;
         }
         core.alarm.at(nowNs + CHECK_INTERVAL_NS);
-        return nowNs - call.outcome.startedNs >= ABANDONED_AFTER_NS
+        return (nowNs - call.outcome.startedNs >= ABANDONED_AFTER_NS
+                        || call.line.backlog() >= LONG_BACKLOG)
                 && core.output.isAbandoned(call.attachment);
     }
 
@@ -157,8 +161,21 @@ final class Backlogs {
         final long inOrderNs =
                 line.meter.slotNs() * line.backlog() / Math.max(1, line.window.running());
         if (line.window.waitsForCpu(nowNs)
-                && inOrderNs > Math.max(waitedNs, ABANDONED_AFTER_NS) / 2) {
-            line.newestFirstUntilNs = nowNs + NEWEST_FIRST_NS;
+                && (line.overload.isShedding(nowNs)
+                        || inOrderNs > Math.max(waitedNs, ABANDONED_AFTER_NS) / 2)) {
+            line.overload.onLate(nowNs);
         }
+    }
+
+    /** Rejects a held call that would not be served, and returns whether it did. */
+    boolean shed(final long nowNs, final Call call) {
+        final Line line = call.line;
+        if (!line.window.waitsForCpu(nowNs)
+                || !line.overload.sheds(nowNs, call, line.meter.slotNs())) {
+            return false;
+        }
+        call.outcome.rejection.copyFrom(line.window.tooLate);
+        completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.DEADLINE);
+        return true;
     }
 }

@@ -106,7 +106,7 @@ final class BookingPool {
         long reportAtNs = Alarm.NEVER;
         long reportedNs = Long.MIN_VALUE;
         long reportIntervalNs = DemandReports.SHORTEST_INTERVAL_NS;
-        long newestFirstUntilNs = Long.MIN_VALUE;
+        final Overload overload = new Overload();
         boolean awaitsTrim;
 
         /** The CPU that one call needs, in millicores, as last reported. */
@@ -231,7 +231,7 @@ final class BookingPool {
 
         /** Returns the next waiting call that can still start, or null if there is none. */
         Call next(final long nowNs) {
-            final boolean isNewestFirst = nowNs < newestFirstUntilNs;
+            final boolean isNewestFirst = overload.isOn(nowNs);
             for (final Call head : isNewestFirst ? last : first) {
                 for (Call call = head;
                         call != null;

@@ -189,7 +189,7 @@ final class CallQueue {
                     if (nowNs >= call.beginByNs
                             || call.state == Call.State.HELD && backlogs.isAbandoned(nowNs, call)) {
                         endLate(nowNs, call);
-                    } else {
+                    } else if (call.state != Call.State.HELD || !backlogs.shed(nowNs, call)) {
                         if (call.state == Call.State.BACKOFF && nowNs >= call.readyNs) {
                             booked.queue(nowNs, call);
                         } else if (call.state == Call.State.HELD) {

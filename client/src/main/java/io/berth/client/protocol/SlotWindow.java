@@ -64,9 +64,12 @@ final class SlotWindow {
         return slots == 0 && hasAdvice(nowNs);
     }
 
-    /** Whether no further request may be opened. Without advice, one may be open at a time. */
+    /**
+     * Whether no further request may be opened. Without current advice, one may be open at a time,
+     * within the last advice.
+     */
     boolean isFull(final long nowNs) {
-        return hasAdvice(nowNs) ? slots > 0 && inUse >= slots : unplaced > 0;
+        return slots > 0 && inUse >= slots || !hasAdvice(nowNs) && unplaced > 0;
     }
 
     /** Whether the slots exceed the advice by more than its noise, and only compete for CPU. */

@@ -1,6 +1,7 @@
 package io.berth.client.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.InvocationState;
@@ -11,12 +12,17 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BacklogsTest {
     private static final int MAX_PAYLOAD = 20;
 
-    private final ClientWorld world =
-            new ClientWorld(ClientSettings.defaults().withSlots(8, 8).withRetries(1, 0, 0));
+    private ClientWorld world = worldWithQueue(8);
+
+    private static ClientWorld worldWithQueue(final int calls) {
+        return new ClientWorld(ClientSettings.defaults().withSlots(8, calls).withRetries(1, 0, 0));
+    }
 
     /** Leaves one booking in request slot 1, under which a call runs. */
     @BeforeEach
@@ -100,6 +106,18 @@ class BacklogsTest {
     }
 
     @Test
+    void shouldAskForNewAdviceBeforeItExceedsAnOutdatedOne() {
+        advise(1, 100);
+        world.pass(3_100);
+        world.out.take();
+        invoke(3, true);
+        assertEquals(0, world.invokes());
+
+        advise(2, 100);
+        assertEquals(1, world.invokes());
+    }
+
+    @Test
     void shouldNotRecurseIfARejectedCallerCallsAgain() {
         advise(1, 1);
         world.out.onEnd = () -> invoke(1, false);
@@ -128,6 +146,63 @@ class BacklogsTest {
         world.result(1, 2, 100, RunEnd.COMPLETED, "");
 
         assertEquals(List.of("run 1/3 token=100 to=10.0.0.1:9000 payload=call 2"), world.said());
+    }
+
+    /** Lets this many callers of a function that takes 600 ms time out. */
+    private void overload(final int lateCalls) {
+        world = worldWithQueue(1_000);
+        book();
+        world.pass(600);
+        world.result(1, 1, 100, RunEnd.COMPLETED, "");
+        world.invoke("runs as slowly");
+        advise(1, 1_000);
+        for (int i = 0; i < lateCalls; i++) {
+            world.invoke("abandoned");
+        }
+        world.invoke("patient");
+        world.pass(1_200);
+        world.out.ends.clear();
+        advise(1, 1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, false, 140, 158", "15, false, 0, 0", "16, true, 0, 0"})
+    void shouldRejectMostCallsEarlyWhileManyCallersTimeOut(
+            final int lateCalls, final boolean mayWait, final int least, final int most) {
+        overload(lateCalls);
+        invoke(160, mayWait);
+        world.pass(300);
+        assertEquals(0, rejected());
+
+        world.pass(300);
+        assertTrue(rejected() >= least && rejected() <= most, rejected() + " calls");
+    }
+
+    private long rejected() {
+        return ends().stream().filter(end -> end.matches("call .* DEADLINE")).count();
+    }
+
+    @Test
+    void shouldStopRejectingCallsWhenCallersNoLongerTimeOut() {
+        overload(16);
+        world.pass(2_800);
+        advise(1, 1_000);
+        invoke(160, false);
+        world.pass(1_500);
+
+        assertEquals(0, rejected());
+    }
+
+    @Test
+    void shouldDropAnAbandonedCallSoonBehindALongBacklog() {
+        overload(0);
+        invoke(256, true);
+        world.invoke("abandoned");
+        world.pass(150);
+
+        assertEquals(
+                List.of("abandoned"),
+                world.out.ends.stream().map(end -> end.attachment()).toList());
     }
 
     @Test

@@ -323,14 +323,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
             write(head, this::pull);
         } else if (response.body().length > SLICE) {
             write(head, () -> writeSlices(response.body(), 0, this::endBody));
-        } else if (head.status() == HttpResponseStatus.OK && !hasTls) {
+        } else if (isFrequent(head.status()) && !hasTls) {
             // Bypass the pipeline for speed. The encoder has no special rules for status 200.
             waitForPeer();
             afterWrite(
                     ShortWrites.writeAndFlush(
                             channel,
                             channel.pipeline().firstContext(),
-                            List.of(bytesOfOk(head.headers()), response.body())),
+                            List.of(bytesOf(head), response.body())),
                     this::finish);
         } else {
             write(
@@ -379,9 +379,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), headers);
     }
 
-    private static byte[] bytesOfOk(final HttpHeaders headers) {
-        final StringBuilder head = HttpHeads.begin().append("HTTP/1.1 200 OK\r\n");
-        final Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence();
+    private static byte[] bytesOf(final HttpResponse response) {
+        final StringBuilder head =
+                HttpHeads.begin()
+                        .append(
+                                response.status() == HttpResponseStatus.OK
+                                        ? "HTTP/1.1 200 OK\r\n"
+                                        : "HTTP/1.1 429 Too Many Requests\r\n");
+        final Iterator<Map.Entry<CharSequence, CharSequence>> all =
+                response.headers().iteratorCharSequence();
         while (all.hasNext()) {
             final Map.Entry<CharSequence, CharSequence> header = all.next();
             head.append(header.getKey().toString())
@@ -390,6 +396,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     .append("\r\n");
         }
         return HttpHeads.end(head);
+    }
+
+    private static boolean isFrequent(final HttpResponseStatus status) {
+        return status == HttpResponseStatus.OK || status == HttpResponseStatus.TOO_MANY_REQUESTS;
     }
 
     private void pull() {

@@ -1,6 +1,8 @@
 package io.berth.front.http;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +14,7 @@ public final class LambdaError extends RuntimeException {
             "ReservedFunctionConcurrentInvocationLimitExceeded";
 
     private static final String RATE_EXCEEDED = "Rate Exceeded.";
+    private static final String ERROR_TYPE = "x-amzn-ErrorType";
 
     /** The error types whose JSON field Lambda spells {@code Message}, not {@code message}. */
     private static final Set<String> CAPITAL_MESSAGE =
@@ -160,19 +163,36 @@ public final class LambdaError extends RuntimeException {
         if (inOtherProtocol != null) {
             return inOtherProtocol;
         }
-        final ObjectNode body = Json.object();
         if (reason != null) {
-            body.put("Reason", reason);
+            return throttleResponse();
         }
+        final ObjectNode body = Json.object();
         if (saysWhoseFault) {
             body.put("Type", status < 500 ? "User" : "Service");
         }
         body.put(CAPITAL_MESSAGE.contains(type) ? "Message" : "message", getMessage());
-        final Response response = Response.json(status, body).header("x-amzn-ErrorType", type);
-        if (reason != null) {
-            response.header("Retry-After", Long.toString(retryAfterSeconds))
-                    .header("X-Berth-Detail", detail.replaceAll("[^ -~]", "?"));
+        return Response.json(status, body).header(ERROR_TYPE, type);
+    }
+
+    /** An overload brings more of these than results, so they use no JSON tree and no pattern. */
+    private Response throttleResponse() {
+        final StringBuilder body =
+                new StringBuilder("{\"Reason\":\"")
+                        .append(reason)
+                        .append("\",\"Type\":\"User\",\"message\":\"");
+        JsonStringEncoder.getInstance().quoteAsString(getMessage(), body);
+        final byte[] printable = detail.getBytes(StandardCharsets.US_ASCII);
+        for (int i = 0; i < printable.length; i++) {
+            if (printable[i] < ' ' || printable[i] > '~') {
+                printable[i] = '?';
+            }
         }
-        return response;
+        return Response.of(
+                        status,
+                        Response.JSON,
+                        body.append("\"}").toString().getBytes(StandardCharsets.UTF_8))
+                .header(ERROR_TYPE, type)
+                .header("Retry-After", Long.toString(retryAfterSeconds))
+                .header("X-Berth-Detail", new String(printable, StandardCharsets.US_ASCII));
     }
 }

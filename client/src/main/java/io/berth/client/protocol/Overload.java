@@ -1,0 +1,43 @@
+package io.berth.client.protocol;
+
+import io.berth.wire.SplitMix;
+
+/** Decides which of a function's held calls to give up while its callers time out (rule 63). */
+final class Overload {
+    /** An overload counts as over this long after the last call that was too late. */
+    private static final long LASTS_NS = 3_000_000_000L;
+
+    /** Fewer late calls may be one impatient caller, which must not cost the others their calls. */
+    private static final int LATE_CALLS = 16;
+
+    /** Newer calls overtake a call of this age, so it would only wait for its caller's timeout. */
+    private static final long HOPELESS_NS = 100_000_000L;
+
+    /** One in this many calls keeps waiting, to show whether callers still time out. */
+    private static final int PROBE_EVERY = 16;
+
+    private long untilNs = Long.MIN_VALUE;
+    private int lateCalls;
+
+    /** Whether the newest calls are served first, because their callers are still there. */
+    boolean isOn(final long nowNs) {
+        return nowNs < untilNs;
+    }
+
+    void onLate(final long nowNs) {
+        lateCalls = isOn(nowNs) ? Math.min(LATE_CALLS, lateCalls + 1) : 1;
+        untilNs = nowNs + LASTS_NS;
+    }
+
+    boolean isShedding(final long nowNs) {
+        return isOn(nowNs) && lateCalls == LATE_CALLS;
+    }
+
+    /** Whether to reject the call now, given the time for which a call occupies a slot. */
+    boolean sheds(final long nowNs, final Call call, final long slotNs) {
+        return isShedding(nowNs)
+                && !call.request.mayWait()
+                && nowNs - call.outcome.startedNs >= HOPELESS_NS + slotNs
+                && SplitMix.mix(call.callId) % PROBE_EVERY != 0;
+    }
+}
