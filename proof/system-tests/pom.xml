@@ -58,6 +58,7 @@
             <configuration>
               <systemPropertyVariables>
                 <io.berth.class.archive>${berth.class.archive}</io.berth.class.archive>
+                <io.berth.short.lived>true</io.berth.short.lived>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -29,9 +29,14 @@ public final class LocalClusterContext {
     private static final String EVENT_MEMBERS = "event members";
     private static final String COMPILERS = "-XX:TieredStopAtLevel=";
 
+    /** System tests set this property, because their clusters end before C2 would pay. */
+    private static final String SHORT_LIVED = "io.berth.short.lived";
+
     /**
      * Options that cut the C2 compiler's CPU use: less inlining, few loop optimisations and higher
-     * thresholds. C1 starts sooner, so that rarely called functions do not stay interpreted.
+     * thresholds. C1 starts sooner, so that rarely called functions do not stay interpreted. C2
+     * compiles untaken branches too, because a backlog would otherwise take them and discard the
+     * code.
      */
     private static final List<String> THRIFTY_COMPILER =
             List.of(
@@ -40,6 +45,8 @@ public final class LocalClusterContext {
                     "-XX:InlineSmallCode=1000",
                     "-XX:LoopOptsCount=5",
                     "-XX:LoopUnrollLimit=0",
+                    "-XX:PerMethodTrapLimit=0",
+                    "-XX:PerBytecodeTrapLimit=0",
                     "-XX:Tier0InvokeNotifyFreqLog=6",
                     "-XX:Tier3InvocationThreshold=60",
                     "-XX:Tier4BackEdgeThreshold=400000",
@@ -442,9 +449,10 @@ public final class LocalClusterContext {
         if (cpus < nodes + workers) {
             // On a small machine, the JVMs' C2 compilers would starve the processes of CPU.
             addUnlessChosen(nodeJvmOptions, List.of(COMPILERS + 1));
-            addUnlessChosen(workerJvmOptions, THRIFTY_COMPILER);
-            addUnlessChosen(frontEndJvmOptions, THRIFTY_COMPILER);
-            addUnlessChosen(eventJvmOptions, THRIFTY_COMPILER);
+            final List<String> others =
+                    Boolean.getBoolean(SHORT_LIVED) ? List.of(COMPILERS + 1) : THRIFTY_COMPILER;
+            List.of(workerJvmOptions, frontEndJvmOptions, eventJvmOptions)
+                    .forEach(options -> addUnlessChosen(options, others));
         }
         return this;
     }
