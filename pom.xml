@@ -196,6 +196,8 @@
             <!-- Most code runs too shortly in a test to be worth the second compiler, which took a third of the time. -->
             <argLine>@{berth.agent} ${berth.opens} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Most processes of a test end before a warm-up would pay. The installed ones keep theirs. -->
+            <environmentVariables><BERTH_WARM_UP_CALLS>0</BERTH_WARM_UP_CALLS></environmentVariables>
           </configuration>
         </plugin>
         <plugin>

@@ -7,8 +7,8 @@ import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
+import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClientDriver;
-import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.client.transport.PayloadConnections;
@@ -49,7 +49,7 @@ public final class InvokeClient implements AutoCloseable {
     private final ClientDriver driver;
     private final IdleStrategy idle;
     private final Aeron aeron;
-    private final ClusterLink link;
+    private final BalancerSession link;
     private final PayloadConnections connections;
     private final PayloadConnections bulk;
     private final GuardedListener listener;
@@ -77,15 +77,16 @@ public final class InvokeClient implements AutoCloseable {
         aeron = driver.aeron();
         try {
             link =
-                    new ClusterLink(
-                            new ClusterLinkContext()
-                                    .aeron(aeron)
-                                    .ingressEndpoints(ctx.ingressEndpoints())
-                                    .egressAddress(ctx.egressAddress())
-                                    .credentialsSupplier(ctx.credentialsSupplier())
-                                    .pausesNs(ctx.pausesNs())
-                                    .errorHandler(ctx.errorHandler()),
-                            new LinkHandler());
+                    ctx.links()
+                            .open(
+                                    new ClusterLinkContext()
+                                            .aeron(aeron)
+                                            .ingressEndpoints(ctx.ingressEndpoints())
+                                            .egressAddress(ctx.egressAddress())
+                                            .credentialsSupplier(ctx.credentialsSupplier())
+                                            .pausesNs(ctx.pausesNs())
+                                            .errorHandler(ctx.errorHandler()),
+                                    new LinkHandler());
             connections = connections(StreamPair.SMALL);
             bulk = connections(StreamPair.BULK);
             runs = new RunPublisher(connections::offer);

@@ -3,6 +3,8 @@ package io.berth.client;
 import io.aeron.Aeron;
 import io.aeron.security.CredentialsSupplier;
 import io.berth.client.protocol.ClientSettings;
+import io.berth.client.transport.BalancerSession;
+import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.KeyFinder;
 import io.berth.client.transport.Login;
 import io.berth.config.IngressEndpoints;
@@ -40,6 +42,7 @@ public final class InvokeClientContext implements Cloneable {
     private long workerIdleCloseNs = TimeUnit.MINUTES.toNanos(5);
     private long silenceLimitNs = TimeUnit.SECONDS.toNanos(5);
     private long pausesNs;
+    private BalancerSession.Factory links = ClusterLink::new;
 
     /** Validates the settings and fills in defaults. Throws IllegalArgumentException if invalid. */
     public InvokeClientContext conclude() {
@@ -265,5 +268,17 @@ public final class InvokeClientContext implements Cloneable {
 
     public long pausesNs() {
         return pausesNs;
+    }
+
+    /**
+     * Replaces the cluster for a warm-up. This method is internal, and may change in any release.
+     */
+    public InvokeClientContext standIn(final BalancerSession.Factory factory) {
+        links = factory;
+        return this;
+    }
+
+    BalancerSession.Factory links() {
+        return links;
     }
 }

@@ -2,6 +2,7 @@ package io.berth.front;
 
 import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.config.BackgroundThread;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
@@ -43,6 +44,7 @@ import io.berth.front.trace.SpanSender;
 import io.berth.front.trace.Tracer;
 import io.berth.front.url.HttpCalls;
 import io.berth.front.url.UrlRoutes;
+import io.berth.front.warmup.FrontCallPath;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import io.berth.transport.EpollLoop;
@@ -80,6 +82,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final ControlPlane control;
     private final RecursionGuard invoker;
     private final HttpServer server;
+    private final CallWarmUp warmUp;
     private final BackgroundThread care = new BackgroundThread("berth-front-care", 0, this::care);
 
     private FrontEnd(final FrontEndSettings settings, final Consumer<String> log) {
@@ -117,6 +120,12 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             server.logTo(accessLog);
             accessLog.start();
         }
+        warmUp =
+                CallWarmUp.start(
+                        settings.warmUpCalls(),
+                        () -> new FrontCallPath(settings.calls(), settings.accessKeys() != null),
+                        server::responses,
+                        log);
     }
 
     private ServerCertificate certificateOf(final String host) {
@@ -253,10 +262,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     @Override
     public String whyNotReady() {
-        return cell.calls().isAnswered()
-                ? null
-                : "the cluster does not respond: it is unreachable, has no leader, or does not"
-                        + " know this front end's key";
+        if (!cell.calls().isAnswered()) {
+            return "the cluster does not respond: it is unreachable, has no leader, or does not"
+                    + " know this front end's key";
+        }
+        return warmUp.firstCalls().isDone() ? null : "it is warming up";
     }
 
     @Override
@@ -266,7 +276,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         samples.add(
                 "berth_front_ready",
                 "1 if the cluster responds to this front end",
-                whyNotReady() == null ? 1 : 0);
+                cell.calls().isAnswered() ? 1 : 0);
         if (settings.accessKeys() != null) {
             addFault(samples, "access-keys", settings.accessKeys().isFaulty());
         }
@@ -318,6 +328,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             log.accept("cancelling the calls that did not finish within " + FrontEndSettings.DRAIN);
         }
         care.close();
+        warmUp.close();
         secondClient.close();
         cell.close();
         server.drain(LAST_ANSWERS_NS);

@@ -2,6 +2,7 @@ package io.berth.front;
 
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientSettings;
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
@@ -51,7 +52,8 @@ public record FrontEndSettings(
         long accessLogBytes,
         TraceSettings tracing,
         Hosts hosts,
-        Path tlsDirectory) {
+        Path tlsDirectory,
+        int warmUpCalls) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
@@ -120,7 +122,8 @@ public record FrontEndSettings(
                                 "berth.front.access.log.size", 256 << 20, 1 << 20, 1L << 40),
                         TraceSettings.read(properties),
                         hosts(properties),
-                        tlsDirectory);
+                        tlsDirectory,
+                        CallWarmUp.readCalls(properties));
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
         if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {

@@ -109,7 +109,8 @@ public final class DriverDirectory implements AutoCloseable {
     }
 
     /** Returns the parent of Aeron's default driver directory. */
-    private static Path sharedMemory() {
+    /** Returns the directory in which {@link #takeNew} makes its directories. */
+    public static Path sharedMemory() {
         return Path.of(CommonContext.AERON_DIR_PROP_DEFAULT).toAbsolutePath().getParent();
     }
 

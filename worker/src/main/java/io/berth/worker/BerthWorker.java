@@ -1,5 +1,7 @@
 package io.berth.worker;
 
+import io.berth.client.transport.ClusterLink;
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.code.CodeClient;
 import io.berth.config.ProcessLog;
 import io.berth.control.AnyNode;
@@ -120,7 +122,8 @@ public final class BerthWorker {
                             history,
                             driver.cycle()::wake,
                             logs,
-                            processes);
+                            processes,
+                            ClusterLink::new);
             agent.measureBy(meter);
             agent.countBy(metering.tallies());
             monitor.watch(metering);
@@ -131,8 +134,15 @@ public final class BerthWorker {
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
-            try (WorkerControl control = control(context, agent, logs, processes, metering, log)) {
+            try (WorkerControl control = control(context, agent, logs, processes, metering, log);
+                    CallWarmUp warmUp =
+                            CallWarmUp.start(
+                                    context.warmUpCalls(),
+                                    WorkerCallPath::new,
+                                    agent.counters()::begun,
+                                    log)) {
                 processes.awaitTestSandbox();
+                warmUp.firstCalls().join();
                 exitCode =
                         work(
                                 driver.cycle(),

@@ -1,6 +1,7 @@
 package io.berth.worker;
 
 import io.aeron.Aeron;
+import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.Login;
@@ -64,7 +65,7 @@ public final class WorkerAgent implements Agent {
     private final WorkerProtocol protocol;
     private final SandboxHost sandboxes;
     private final Runnable waker;
-    private final ClusterLink link;
+    private final BalancerSession link;
     private final KeyVerifier verifier;
     private final KeyIntroduction introduction;
     private final PayloadServer payloads;
@@ -86,7 +87,17 @@ public final class WorkerAgent implements Agent {
             final Aeron aeron,
             final AtomicLong errors,
             final Consumer<String> log) {
-        this(context, driver, aeron, errors, log, History.NONE, () -> {}, null, null);
+        this(
+                context,
+                driver,
+                aeron,
+                errors,
+                log,
+                History.NONE,
+                () -> {},
+                null,
+                null,
+                ClusterLink::new);
     }
 
     /**
@@ -108,7 +119,8 @@ public final class WorkerAgent implements Agent {
             final History history,
             final Runnable waker,
             final FunctionLogs functionLogs,
-            final ActiveSandbox.Starter processes) {
+            final ActiveSandbox.Starter processes,
+            final BalancerSession.Factory links) {
         this.driver = driver;
         this.aeron = aeron;
         this.errors = errors;
@@ -142,7 +154,7 @@ public final class WorkerAgent implements Agent {
                         login::identity,
                         verifier);
         link =
-                new ClusterLink(
+                links.open(
                         new ClusterLinkContext()
                                 .aeron(aeron)
                                 .ingressEndpoints(context.ingressEndpoints())

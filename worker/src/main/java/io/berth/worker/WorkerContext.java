@@ -1,5 +1,6 @@
 package io.berth.worker;
 
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
@@ -57,7 +58,8 @@ public record WorkerContext(
         Path historyDir,
         Path functionLogDir,
         ProcessSettings processes,
-        LoadSettings load) {
+        LoadSettings load,
+        int warmUpCalls) {
     private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
@@ -135,7 +137,8 @@ public record WorkerContext(
                         history(properties),
                         logDir,
                         processes,
-                        LoadSettings.read(properties));
+                        LoadSettings.read(properties),
+                        CallWarmUp.readCalls(properties));
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
         try {
@@ -299,5 +302,16 @@ public record WorkerContext(
         final Path base =
                 Files.isDirectory(shm) ? shm : Path.of(System.getProperty("java.io.tmpdir"));
         return base.resolve("berth-worker-" + name.replace('/', '_'));
+    }
+
+    /** Returns only what a {@link WorkerAgent} with one caller needs. */
+    static WorkerContext ofAgent(
+            final WorkerSettings settings,
+            final WorkerEndpoint endpoint,
+            final String ingress,
+            final KeyFile keys) {
+        return new WorkerContext(
+                settings, endpoint, ingress, null, null, keys, null, 0, false, 0, 1, null, null,
+                null, null, null, 0);
     }
 }

@@ -2,7 +2,7 @@ package io.berth.worker;
 
 import io.aeron.Aeron;
 import io.aeron.Counter;
-import io.berth.client.transport.ClusterLink;
+import io.berth.client.transport.BalancerSession;
 import io.berth.config.HeapUse;
 import io.berth.worker.protocol.WorkerCounts;
 import io.berth.worker.protocol.WorkerProtocol;
@@ -18,6 +18,7 @@ import org.agrona.CloseHelper;
 /** The worker's counters in its media driver's CnC file. Type IDs and labels are stable. */
 final class WorkerCounters implements AutoCloseable {
     private static final int FIRST_TYPE_ID = 5101;
+    private static final String BEGUN = "berth-worker-begun";
 
     /**
      * @param copy the value for other threads, which may read it after the counter is unmapped.
@@ -33,13 +34,13 @@ final class WorkerCounters implements AutoCloseable {
             final Aeron aeron,
             final WorkerProtocol protocol,
             final PayloadServer payloads,
-            final ClusterLink link,
+            final BalancerSession link,
             final LongSupplier errors) {
         this.aeron = aeron;
         final WorkerCounts counts = protocol.counts();
         add("berth-worker-state", () -> protocol.state().code());
         add("berth-worker-double-granted", () -> counts.doubleGranted);
-        add("berth-worker-begun", () -> counts.begun);
+        add(BEGUN, () -> counts.begun);
         add("berth-worker-completed", () -> counts.completed);
         add("berth-worker-failed", () -> counts.failed);
         add("berth-worker-timed-out", () -> counts.timedOut);
@@ -100,6 +101,11 @@ final class WorkerCounters implements AutoCloseable {
     /** Returns the time since the counters were last published. Thread safe. */
     long ageNs() {
         return System.nanoTime() - publishedNs;
+    }
+
+    /** Returns the number of runs that have begun. Thread safe. */
+    long begun() {
+        return values().get(BEGUN);
     }
 
     @Override

@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * follows leader changes and reconnects until it is closed. Malformed messages are counted and
  * dropped. It is single-threaded: only the polling thread may call its methods.
  */
-public final class ClusterLink implements MessageOffer, AutoCloseable {
+public final class ClusterLink implements BalancerSession {
     private static final long FIRST_RETRY_NS = 50_000_000L;
     private static final long LONGEST_RETRY_NS = 1_000_000_000L;
     private static final long LONGEST_SEEK_RETRY_NS = 4_000_000_000L;
@@ -90,6 +90,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /** Connects, receives and sends keep-alives, on a monotonic clock. Returns the work count. */
+    @Override
     public int poll(final long timeNs) {
         final boolean stoodStill = isPolled && timeNs - nowNs >= STOOD_STILL_NS + ctx.pausesNs();
         isPolled = true;
@@ -159,6 +160,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     /**
      * Whether there is a session. It survives a leader change, though messages may be lost then.
      */
+    @Override
     public boolean isConnected() {
         return cluster != null;
     }
@@ -167,11 +169,13 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
      * Whether there is a session and no other is being opened, so that polling can wait for the
      * next message or keep-alive.
      */
+    @Override
     public boolean isSettled() {
         return cluster != null && connecting == null && !seeking;
     }
 
     /** Closes the current session and opens a new one, for a peer that gets no more responses. */
+    @Override
     public void reconnect(final long timeNs) {
         nowNs = timeNs;
         if (cluster != null) {
@@ -184,6 +188,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
      * paused, or may have closed the session unnoticed. The session that works first is kept: the
      * current one on {@link #heard}, the new one when it connects. Repeated calls have no effect.
      */
+    @Override
     public void seek(final long timeNs) {
         if (cluster != null && !seeking) {
             seeking = true;
@@ -192,6 +197,7 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /** The current session works, so any attempt to open another is abandoned. */
+    @Override
     public void heard() {
         if (seeking) {
             seeking = false;
@@ -203,26 +209,31 @@ public final class ClusterLink implements MessageOffer, AutoCloseable {
     }
 
     /** Returns the number of malformed messages that were dropped. */
+    @Override
     public long malformed() {
         return malformed;
     }
 
     /** Returns the number of sessions opened so far. */
+    @Override
     public long sessions() {
         return sessions;
     }
 
     /** Returns the number of failed connection attempts. */
+    @Override
     public long failedAttempts() {
         return failedAttempts;
     }
 
     /** Returns the error of the last failed connection attempt, or an empty string. */
+    @Override
     public String lastFailure() {
         return lastFailure;
     }
 
     /** Whether the last connection attempt failed because the cluster is at its session limit. */
+    @Override
     public boolean sessionsTaken() {
         return sessionsTaken;
     }

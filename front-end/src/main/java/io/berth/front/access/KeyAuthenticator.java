@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,10 +23,14 @@ public final class KeyAuthenticator implements Authenticator {
     private static final Pattern TICKET =
             Pattern.compile("Bearer (([\\w-]+)\\.(\\d{1,12})\\.\\w+)");
 
-    private final AccessKeys keys;
+    private final Function<String, AccessKey> keys;
     private final Clock clock;
 
     public KeyAuthenticator(final AccessKeys keys, final Clock clock) {
+        this(keys::find, clock);
+    }
+
+    KeyAuthenticator(final Function<String, AccessKey> keys, final Clock clock) {
         this.keys = keys;
         this.clock = clock;
     }
@@ -34,7 +39,7 @@ public final class KeyAuthenticator implements Authenticator {
     public String admit(final Request request) {
         if (request.route().isOpen()) {
             final Signature signature = Signature.parse(request.header("Authorization"));
-            final AccessKey key = signature == null ? null : keys.find(signature.keyId());
+            final AccessKey key = signature == null ? null : keys.apply(signature.keyId());
             return key == null || key.isExpired(clock.instant()) ? Shares.NO_TENANT : key.tenant();
         }
         final Caller ofPage = byTicket(request);
@@ -107,7 +112,7 @@ public final class KeyAuthenticator implements Authenticator {
 
     /** Returns the key with this ID; throws unless it exists and may be used for this request. */
     private AccessKey keyOf(final Request request, final String id) {
-        final AccessKey key = keys.find(id);
+        final AccessKey key = keys.apply(id);
         if (key == null) {
             throw new LambdaError(
                     403,

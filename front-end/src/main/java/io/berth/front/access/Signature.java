@@ -68,15 +68,29 @@ record Signature(
     }
 
     private boolean signs(final String canonical, final Request request, final String secret) {
+        return Hashes.areEqual(valueFor(canonical, request.header(DATE), secret), value);
+    }
+
+    /** Returns the Authorization header for a canonical request, with this signature's scope. */
+    String headerFor(final String canonical, final String date, final String secret) {
+        return "%s Credential=%s/%s, SignedHeaders=%s, Signature=%s"
+                .formatted(
+                        ALGORITHM,
+                        keyId,
+                        scope(),
+                        signedHeaders,
+                        valueFor(canonical, date, secret));
+    }
+
+    private String valueFor(final String canonical, final String date, final String secret) {
         final String signed =
                 String.join(
-                        "\n",
-                        ALGORITHM,
-                        request.header(DATE),
-                        String.join("/", day, region, service, END),
-                        Sha256.of(canonical.getBytes(ISO_8859_1)));
-        return Hashes.areEqual(
-                Hashes.hmacChainHex("AWS4" + secret, day, region, service, END, signed), value);
+                        "\n", ALGORITHM, date, scope(), Sha256.of(canonical.getBytes(ISO_8859_1)));
+        return Hashes.hmacChainHex("AWS4" + secret, day, region, service, END, signed);
+    }
+
+    private String scope() {
+        return String.join("/", day, region, service, END);
     }
 
     private String canonical(final Request request, final String path, final String bodyHash) {

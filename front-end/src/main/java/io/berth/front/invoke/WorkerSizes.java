@@ -81,4 +81,9 @@ public final class WorkerSizes {
             return UNKNOWN;
         }
     }
+
+    /** Returns sizes that never ask a cluster, so every function fits. */
+    public static WorkerSizes unknown() {
+        return new WorkerSizes(tenant -> new byte[0], System::nanoTime);
+    }
 }

@@ -307,7 +307,8 @@ class TlsTest {
                 0,
                 TraceSettings.OFF,
                 Hosts.LOCAL,
-                Files.createDirectories(live.resolve("hosts")));
+                Files.createDirectories(live.resolve("hosts")),
+                0);
     }
 
     private static void awaitMetrics(

@@ -51,9 +51,13 @@ final class ApiSurface {
                     "io.berth.events.member.BerthEventStore",
                     "io.berth.ops.BerthCommand");
 
-    /** Generated codecs and the duty cycle are internal, and so is a member that uses one. */
+    /**
+     * Generated codecs, the duty cycle and the session are internal, and so is a member that uses
+     * one.
+     */
     private static final Pattern INTERNAL =
-            Pattern.compile("io\\.berth\\.schemas\\.[\\w.]+(En|De)coder|\\bDutyCycle\\b");
+            Pattern.compile(
+                    "io\\.berth\\.schemas\\.[\\w.]+(En|De)coder|\\b(DutyCycle|BalancerSession)\\b");
 
     private ApiSurface() {}
 

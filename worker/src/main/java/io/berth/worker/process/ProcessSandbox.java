@@ -107,6 +107,16 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
         }
     }
 
+    /** Starts with a guest that already exists, and returns the session for its connection. */
+    RuntimeSession adopt(
+            final Guest running, final SessionResources shared, final FunctionTraits function) {
+        open(shared, function);
+        guest = running;
+        loop.execute(
+                () -> session.launched(running, end -> CompletableFuture.completedFuture(null)));
+        return session;
+    }
+
     static String describe(final Throwable problem) {
         final boolean isWorded =
                 problem instanceof IOException

@@ -1,6 +1,6 @@
 package io.berth.worker.transport;
 
-import io.berth.client.transport.ClusterLink;
+import io.berth.client.transport.BalancerSession;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -18,7 +18,7 @@ public final class WorkerTransport implements WorkerOutput {
     private final NanoClock clock;
     private final Consumer<HaltReason> halt;
     private final Consumer<String> refusals;
-    private ClusterLink link;
+    private BalancerSession link;
     private PayloadServer payloads;
 
     /**
@@ -35,7 +35,7 @@ public final class WorkerTransport implements WorkerOutput {
     }
 
     /** Sets the links, which are created after the protocol. Call before the first poll. */
-    public void connect(final ClusterLink balancerLink, final PayloadServer payloadServer) {
+    public void connect(final BalancerSession balancerLink, final PayloadServer payloadServer) {
         link = balancerLink;
         payloads = payloadServer;
     }

@@ -33,6 +33,11 @@ public final class Tallies implements CallMeter {
 
     private record Key(FunctionVersion of, int memoryMb) {}
 
+    /** Returns tallies whose counts go nowhere. */
+    public static Tallies discarding() {
+        return new Tallies(batch -> {});
+    }
+
     Tallies(final Consumer<List<Increment>> consumer) {
         this.consumer = consumer;
     }

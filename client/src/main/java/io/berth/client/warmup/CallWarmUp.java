@@ -1,0 +1,162 @@
+package io.berth.client.warmup;
+
+import io.berth.config.BackgroundThread;
+import io.berth.config.ProcessProperties;
+import io.berth.transport.DriverDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Makes the JVM compile the path of a call before traffic needs it. The first calls run at once,
+ * and the others on idle CPU. A failure only ends the warm-up.
+ */
+public final class CallWarmUp implements AutoCloseable {
+    public static final String KEY = "berth.warm.up.calls";
+
+    /** After these calls, the classes are loaded and the code is no longer interpreted. */
+    static final int FIRST_CALLS = 400;
+
+    /** After these calls, the optimising compiler has taken the code. */
+    private static final int DEFAULT_CALLS = 20_000;
+
+    private static final long FIRST_LIMIT_MS = 5_000;
+    private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long PAUSE_MS = 50;
+    private static final long LONGEST_PAUSE_MS = 800;
+    private static final long CLOSE_LIMIT_MS = 3_000;
+
+    /** The warm-up takes about 12 MiB, and must not take them from real streams. */
+    private static final long MIN_SHARED_MEMORY = 128 << 20;
+
+    private final CompletableFuture<Void> firstCalls =
+            new CompletableFuture<Void>()
+                    .completeOnTimeout(null, FIRST_LIMIT_MS, TimeUnit.MILLISECONDS);
+    private final BackgroundThread thread =
+            new BackgroundThread("berth-warm-up", CLOSE_LIMIT_MS, this::run);
+    private final int calls;
+    private final Callable<CallPath> opener;
+    private final LongSupplier realCalls;
+    private final BooleanSupplier wasIdle;
+    private final Consumer<String> log;
+    private int done;
+
+    /** A private copy of what a process uses for a call. */
+    public interface CallPath extends AutoCloseable {
+        /** Makes calls for about this long, and returns their number, which is at least 1. */
+        int callFor(long durationNs) throws Exception;
+
+        @Override
+        void close();
+    }
+
+    CallWarmUp(
+            final int calls,
+            final Callable<CallPath> opener,
+            final LongSupplier realCalls,
+            final BooleanSupplier wasIdle,
+            final Consumer<String> log) {
+        this.calls = calls;
+        this.opener = opener;
+        this.realCalls = realCalls;
+        this.wasIdle = wasIdle;
+        this.log = log;
+        if (calls == 0) {
+            firstCalls.complete(null);
+        } else {
+            thread.start();
+        }
+    }
+
+    public static int readCalls(final ProcessProperties properties) {
+        return properties.number(KEY, DEFAULT_CALLS, 0, 1_000_000);
+    }
+
+    /**
+     * Starts the warm-up on a thread of its own, unless {@code calls} is 0. Real calls count
+     * towards that number.
+     */
+    public static CallWarmUp start(
+            final int calls,
+            final Callable<CallPath> opener,
+            final LongSupplier realCalls,
+            final Consumer<String> log) {
+        return new CallWarmUp(
+                calls,
+                () -> {
+                    if (DriverDirectory.sharedMemory().toFile().getUsableSpace()
+                            < MIN_SHARED_MEMORY) {
+                        throw new IOException(
+                                "it needs "
+                                        + (MIN_SHARED_MEMORY >> 20)
+                                        + " MiB free in "
+                                        + DriverDirectory.sharedMemory());
+                    }
+                    return opener.call();
+                },
+                realCalls,
+                new IdleCores(Path.of("/proc/stat"))::wereEnough,
+                log);
+    }
+
+    /** Completes when the process may take traffic, which is after 5 s at the latest. */
+    public CompletableFuture<Void> firstCalls() {
+        return firstCalls;
+    }
+
+    private void run() {
+        final long startNs = System.nanoTime();
+
+        String failure = "";
+        try (CallPath path = opener.call()) {
+            while (!isWarm()
+                    && !thread.isStopped()
+                    && (!firstCalls.isDone() || awaitIdleCpu(startNs))) {
+                done += path.callFor(SLICE_NS);
+                if (done >= FIRST_CALLS) {
+                    firstCalls.complete(null);
+                }
+            }
+        } catch (final Exception problem) {
+            failure = ": " + Objects.toString(problem.getMessage(), problem.toString());
+        } finally {
+            firstCalls.complete(null);
+        }
+        if (!thread.isStopped()) {
+            log.accept(
+                    (isWarm() ? "warmed up with " : "the warm-up ended early after ")
+                            + done
+                            + " internal calls"
+                            + failure);
+        }
+    }
+
+    private boolean isWarm() {
+        return done + realCalls.getAsLong() >= calls;
+    }
+
+    private boolean awaitIdleCpu(final long startNs) {
+        // This discards the period of the warm-up's own calls.
+        wasIdle.getAsBoolean();
+        long pauseMs = PAUSE_MS;
+        while (System.nanoTime() - startNs < LIMIT_NS && !thread.pause(pauseMs) && !isWarm()) {
+            if (wasIdle.getAsBoolean()) {
+                return true;
+            }
+            pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+        }
+        return false;
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

@@ -1,0 +1,120 @@
+package io.berth.front.warmup;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.Header;
+import io.berth.client.transport.BoundedAssembler;
+import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.StreamPair;
+import io.berth.schemas.payload.BookingRefusedEncoder;
+import io.berth.schemas.payload.CloseRunEncoder;
+import io.berth.schemas.payload.MessageHeaderDecoder;
+import io.berth.schemas.payload.MessageHeaderEncoder;
+import io.berth.schemas.payload.OpenRunDecoder;
+import io.berth.schemas.payload.RefuseReason;
+import io.berth.schemas.payload.ResultEncoder;
+import io.berth.schemas.payload.RunDecoder;
+import io.berth.schemas.payload.RunEnd;
+import io.berth.wire.BookingMark;
+import io.berth.wire.CpuLoad;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Responds to each run with its payload. */
+final class EchoWorker {
+    /** Bookings end often, so that the client's requests for new ones are compiled too. */
+    private static final int RUNS_PER_BOOKING = 40;
+
+    private static final int FRAGMENT_LIMIT = 4;
+    private static final long RUN_NS = 100_000;
+
+    private final UnsafeBuffer out = new UnsafeBuffer(new byte[2_048]);
+    private final UnsafeBuffer inner = new UnsafeBuffer(new byte[1_024]);
+    private final CloseRunEncoder close = new CloseRunEncoder();
+    private final UnsafeBuffer view = new UnsafeBuffer();
+    private final UnsafeBuffer body = new UnsafeBuffer();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final MessageHeaderEncoder outHeader = new MessageHeaderEncoder();
+    private final OpenRunDecoder open = new OpenRunDecoder();
+    private final RunDecoder run = new RunDecoder();
+    private final ResultEncoder result = new ResultEncoder();
+    private final BoundedAssembler assembler = new BoundedAssembler(this::onMessage, () -> {});
+    private final Aeron aeron;
+    private final String endpoint;
+    private final Subscription runs;
+    private ExclusivePublication results;
+
+    EchoWorker(final Aeron aeron, final String endpoint) {
+        this.aeron = aeron;
+        this.endpoint = endpoint;
+        runs =
+                aeron.addSubscription(
+                        PayloadChannels.runSubscription(endpoint), PayloadChannels.RUN_STREAM_ID);
+    }
+
+    int poll() {
+        final int work = aeron.conductorAgentInvoker().invoke();
+        if (results == null && !runs.hasNoImages()) {
+            results =
+                    aeron.addExclusivePublication(
+                            PayloadChannels.answerPublication(
+                                    StreamPair.SMALL,
+                                    endpoint,
+                                    runs.imageAtIndex(0).correlationId()),
+                            PayloadChannels.ANSWER_STREAM_ID);
+        }
+        return results != null && results.isConnected()
+                ? work + runs.poll(assembler, FRAGMENT_LIMIT)
+                : work;
+    }
+
+    /** Back pressure needs no handling, since the client resends its run. */
+    private void onMessage(
+            final DirectBuffer buffer, final int offset, final int length, final Header frame) {
+        if (header.wrap(buffer, offset).templateId() == OpenRunDecoder.TEMPLATE_ID) {
+            open.wrapAndApplyHeader(buffer, offset, header).wrapRun(view);
+            run.wrapAndApplyHeader(view, 0, header).wrapBody(body);
+            results.offer(
+                    out,
+                    0,
+                    run.sequence() > RUNS_PER_BOOKING && BookingMark.isBooking(run.payloadLength())
+                            ? refusal()
+                            : echo());
+        }
+    }
+
+    private int echo() {
+        result.wrapAndApplyHeader(inner, 0, outHeader)
+                .invocationId(run.invocationId())
+                .token(run.token())
+                .sequence(run.sequence())
+                .requestSlot(run.requestSlot())
+                .durationNs(RUN_NS)
+                .end(RunEnd.COMPLETED)
+                .checksum(run.checksum())
+                .cpuShare(CpuLoad.ONE)
+                .availableCpu(CpuLoad.ONE)
+                .cpuDemand(run.sequence() % 2 * CpuLoad.ONE)
+                .putBody(body, 0, body.capacity());
+        return close.wrapAndApplyHeader(out, 0, outHeader)
+                .transferLength(0)
+                .putResult(inner, 0, result.limit())
+                .contentType("application/json")
+                .errorType("")
+                .putLogTail(inner, 0, 0)
+                .limit();
+    }
+
+    private int refusal() {
+        return new BookingRefusedEncoder()
+                .wrapAndApplyHeader(out, 0, outHeader)
+                .invocationId(run.invocationId())
+                .token(run.token())
+                .sequence(run.sequence())
+                .requestSlot(run.requestSlot())
+                .lastRun(RUNS_PER_BOOKING)
+                .reason(RefuseReason.REVOKED)
+                .limit();
+    }
+}

@@ -1,0 +1,151 @@
+package io.berth.front.warmup;
+
+import io.berth.client.BerthClient;
+import io.berth.client.InvokeClientContext;
+import io.berth.client.InvokeOptions;
+import io.berth.client.protocol.ClientSettings;
+import io.berth.client.warmup.BlockingHttp;
+import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.StandInLink;
+import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.front.access.WarmUpKey;
+import io.berth.front.http.HttpLimits;
+import io.berth.front.http.HttpServer;
+import io.berth.front.http.Routes;
+import io.berth.front.invoke.CallSlots;
+import io.berth.front.invoke.CapacityCheck;
+import io.berth.front.invoke.InvokeRoutes;
+import io.berth.front.invoke.Invoker;
+import io.berth.front.invoke.RecursionGuard;
+import io.berth.front.invoke.RecursionPolicies;
+import io.berth.front.invoke.Streams;
+import io.berth.front.invoke.WorkerSizes;
+import io.berth.front.repeat.AttemptLookup;
+import io.berth.front.repeat.OnceInvoker;
+import io.berth.front.trace.Tracer;
+import io.berth.transport.EpollLoop;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+
+/** Sends Invoke requests through an HTTP server and a client of their own, on loopback. */
+public final class FrontCallPath implements CallWarmUp.CallPath {
+    private static final String PATH = "/2015-03-31/functions/warm-up/invocations";
+    private static final String BODY = "{\"text\":\"a\",\"list\":[1,true]}";
+    private static final int TIMEOUT_MS = 10_000;
+    private static final HttpLimits LIMITS = new HttpLimits(64, 1 << 20, TimeUnit.HOURS.toNanos(1));
+
+    /** The number of concurrent calls in successive rounds. */
+    private static final int[] CALLERS = {1, 2, 1, 6, 1, 3};
+
+    private final BlockingHttp[] callers = new BlockingHttp[6];
+    private final BerthClient client;
+    private final HttpServer server;
+    private final String request;
+    private int port;
+    private int rounds;
+
+    /**
+     * @param isSigned whether the front end's real requests are signed.
+     */
+    public FrontCallPath(final InvokeOptions options, final boolean isSigned) throws IOException {
+        final int workerPort = StandInLink.freePortPair();
+        client =
+                BerthClient.connect(
+                        new InvokeClientContext()
+                                .ingressEndpoints(StandInLink.INGRESS)
+                                .standIn(
+                                        (link, handler) ->
+                                                new GrantingBalancer(
+                                                        link.aeron(), handler, workerPort)));
+        final Invoker invoker = chainTo(Invoker.of(client));
+        final Routes routes = new Routes();
+        new InvokeRoutes(
+                        invoker,
+                        new Streams(invoker, LIMITS.bodyBytes()),
+                        options.withDeadline(Duration.ofMillis(TIMEOUT_MS))
+                                .withBeginWithin(Duration.ofMillis(TIMEOUT_MS)),
+                        function -> true,
+                        Tracer.OFF)
+                .addTo(routes);
+        final WarmUpKey key = new WarmUpKey();
+        server =
+                new HttpServer(
+                        routes,
+                        isSigned ? key.authenticator() : new LoopbackAuthenticator(),
+                        LIMITS,
+                        line -> {});
+        server.forEachLoop(loop -> EpollLoop.offer(client.dutyCycle(), loop));
+        request =
+                "POST %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: %s\r\n\r\n%s"
+                        .formatted(
+                                PATH,
+                                StandInLink.HOST,
+                                isSigned ? key.sign(StandInLink.HOST, PATH, BODY) : "",
+                                BODY.length(),
+                                BODY);
+    }
+
+    /** Returns the invokers that a real call passes, without their links to the cluster. */
+    private static Invoker chainTo(final Invoker client) {
+        final Invoker once =
+                new OnceInvoker(
+                        new CallSlots(client, client, ClientSettings.MAX_SLOTS),
+                        (question, afterMs) ->
+                                CompletableFuture.completedFuture(AttemptLookup.Answer.NONE),
+                        System::nanoTime);
+        return new RecursionGuard(
+                new CapacityCheck(once, WorkerSizes.unknown()),
+                new RecursionPolicies(function -> RecursionPolicies.Policy.ALLOW),
+                (call, result, text) -> {});
+    }
+
+    @Override
+    public int callFor(final long durationNs) throws IOException {
+        if (port == 0) {
+            port = server.listen(new InetSocketAddress(StandInLink.HOST, 0));
+        }
+        final long startNs = System.nanoTime();
+        int calls = 0;
+        do {
+            calls += round(CALLERS[rounds++ % CALLERS.length]);
+        } while (System.nanoTime() - startNs < durationNs);
+        return calls;
+    }
+
+    private int round(final int calls) throws IOException {
+        for (int i = 0; i < calls; i++) {
+            if (callers[i] == null) {
+                callers[i] = connect();
+            }
+            callers[i].send(request);
+        }
+        for (int i = 0; i < calls; i++) {
+            callers[i].receive();
+        }
+        // Real callers open connections just when calls are slow, so that code must be fast too.
+        if (calls > 2) {
+            callers[calls - 1].close();
+            callers[calls - 1] = null;
+        }
+        return calls;
+    }
+
+    private BlockingHttp connect() throws IOException {
+        final Socket socket = new Socket(Proxy.NO_PROXY);
+        socket.setSoTimeout(TIMEOUT_MS);
+        socket.connect(new InetSocketAddress(StandInLink.HOST, port), TIMEOUT_MS);
+        return new BlockingHttp(socket);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(callers);
+        CloseHelper.quietCloseAll(client, server);
+    }
+}

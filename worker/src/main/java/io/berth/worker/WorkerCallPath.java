@@ -1,0 +1,130 @@
+package io.berth.worker;
+
+import io.berth.client.transport.ClientDriver;
+import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.StandInLink;
+import io.berth.config.BackgroundThread;
+import io.berth.transport.DutyCycle;
+import io.berth.transport.EpollLoop;
+import io.berth.wire.KeyFile;
+import io.berth.worker.history.History;
+import io.berth.worker.logs.FunctionLogs;
+import io.berth.worker.process.ThreadSandboxes;
+import io.berth.worker.protocol.WorkerSettings;
+import io.berth.worker.repeat.AttemptLedger;
+import io.berth.worker.usage.Tallies;
+import io.berth.worker.warmup.BookedCaller;
+import io.berth.worker.warmup.StartingBalancer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+
+/** A second worker in this process, for the warm-up. It shares only code with the real one. */
+final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
+    private static final long TIMEOUT_MS = 10_000;
+
+    /** No directory can be made here, so log lines are formatted and then dropped. */
+    private static final Path NO_LOGS = Path.of("/dev/null/logs");
+
+    private final BackgroundThread thread =
+            new BackgroundThread("berth-warm-up-worker", TIMEOUT_MS, this::run);
+    private final ClientDriver driver;
+    private final ThreadSandboxes sandboxes;
+    private final DutyCycle cycle;
+    private final IdleStrategy idle;
+    private final BookedCaller caller;
+    private final WorkerAgent agent;
+
+    WorkerCallPath() throws IOException {
+        final KeyFile.Entry key = KeyFile.Entry.random(StartingBalancer.NAME, 1);
+        final WorkerContext context = contextWith(key);
+        driver = ClientDriver.launchOnOneThread(StandInLink.INGRESS, error -> {});
+        sandboxes = new ThreadSandboxes();
+        cycle = driver.newDutyCycle();
+        idle = driver.newPeersStrategy(this::longestWaitNs);
+        caller = new BookedCaller(driver.aeron(), key);
+        try {
+            agent =
+                    new WorkerAgent(
+                            context,
+                            driver.aeron().context().driverAgentInvoker(),
+                            driver.aeron(),
+                            new AtomicLong(),
+                            line -> {},
+                            History.NONE,
+                            cycle::wake,
+                            new FunctionLogs(NO_LOGS),
+                            sandboxes,
+                            (link, handler) -> new StartingBalancer(handler, caller));
+        } catch (final RuntimeException problem) {
+            CloseHelper.quietCloseAll(sandboxes, driver);
+            throw problem;
+        }
+        agent.countBy(Tallies.discarding());
+        agent.protocol().admitBy(new AttemptLedger(System::nanoTime));
+        EpollLoop.offer(cycle, sandboxes.loop());
+        thread.start();
+    }
+
+    private static WorkerContext contextWith(final KeyFile.Entry key) throws IOException {
+        final String host = StandInLink.HOST;
+        final int port = StandInLink.freePortPair();
+        final WorkerEndpoint endpoint = new WorkerEndpoint(host + ':' + port, host, port, host);
+        return WorkerContext.ofAgent(
+                WorkerSettings.defaults(
+                        key.workerName(),
+                        endpoint.told(),
+                        0,
+                        StartingBalancer.SANDBOXES * StartingBalancer.SANDBOX_MB,
+                        StartingBalancer.SANDBOXES),
+                endpoint,
+                StandInLink.INGRESS,
+                KeyFile.of(List.of(key)));
+    }
+
+    /** This thread frees the driver's memory, because only it knows that no turn is running. */
+    private void run() {
+        try {
+            cycle.run(this);
+        } finally {
+            CloseHelper.quietCloseAll(sandboxes, driver);
+        }
+    }
+
+    @Override
+    public int callFor(final long durationNs) throws Exception {
+        final CompletableFuture<Integer> calls = caller.callFor(durationNs);
+        sandboxes.loop().execute(cycle::wake);
+        return calls.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public int doWork() {
+        return agent.doWork();
+    }
+
+    @Override
+    public void idle(final int work) {
+        idle.idle(work);
+    }
+
+    @Override
+    public long longestWaitNs() {
+        return agent.longestWaitNs();
+    }
+
+    @Override
+    public boolean isOver() {
+        return thread.isStopped();
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

@@ -1,0 +1,84 @@
+package io.berth.worker.process;
+
+import io.berth.client.warmup.StandInLink;
+import io.berth.code.LogSettings;
+import io.berth.config.BackgroundThread;
+import io.berth.worker.sandbox.ActiveSandbox;
+import io.berth.worker.sandbox.NoticeQueue;
+import io.berth.worker.sandbox.RunLog;
+import io.berth.worker.sandbox.SandboxSpec;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Starts the warm-up's sandboxes, in which a {@link ThreadGuest} uses the real Runtime API. */
+public final class ThreadSandboxes implements ActiveSandbox.Starter, AutoCloseable {
+    private static final FunctionTraits FUNCTION =
+            new FunctionTraits(
+                    false, false, "", List.of(), LogSettings.TEXT, FunctionTraits.ON_DEMAND);
+
+    private final EventLoopGroup loops =
+            new MultiThreadIoEventLoopGroup(
+                    1,
+                    new DefaultThreadFactory("berth-warm-up-api", true),
+                    Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+
+    public EventLoop loop() {
+        return loops.next();
+    }
+
+    @Override
+    public ActiveSandbox start(
+            final SandboxSpec spec, final NoticeQueue notices, final RunLog output) {
+        final ProcessSandbox sandbox =
+                new ProcessSandbox(
+                        spec, notices, output, new EventStoreWatch(Runnable::run, () -> {}));
+        final ThreadGuest guest = new ThreadGuest();
+        final RuntimeSession session =
+                sandbox.adopt(
+                        guest,
+                        new SessionResources(loop(), Runnable::run, new Semaphore(0)),
+                        FUNCTION);
+        final ChannelFuture bound =
+                new ServerBootstrap()
+                        .group(loops)
+                        .channel(
+                                Epoll.isAvailable()
+                                        ? EpollServerSocketChannel.class
+                                        : NioServerSocketChannel.class)
+                        .childHandler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(final Channel channel) {
+                                        channel.parent().close();
+                                        RuntimeConnection.serve(session, channel, new Semaphore(0));
+                                    }
+                                })
+                        .bind(StandInLink.HOST, 0);
+        new BackgroundThread(
+                        "berth-warm-up-guest",
+                        0,
+                        () -> guest.serve(bound.syncUninterruptibly().channel().localAddress()))
+                .start();
+        return sandbox;
+    }
+
+    /** Closes all connections, which ends the guests. */
+    @Override
+    public void close() {
+        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}
