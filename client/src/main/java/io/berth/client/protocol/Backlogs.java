@@ -175,6 +175,7 @@ final class Backlogs {
             return false;
         }
         call.outcome.rejection.copyFrom(line.window.tooLate);
+        line.overload.onShed();
         completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.DEADLINE);
         return true;
     }

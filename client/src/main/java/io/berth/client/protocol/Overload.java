@@ -16,8 +16,12 @@ final class Overload {
     /** One in this many calls keeps waiting, to show whether callers still time out. */
     private static final int PROBE_EVERY = 16;
 
+    /** Bounds the calls that one impatient caller can cost the others. */
+    private static final int SHED_PER_LATE_CALL = 2 * PROBE_EVERY;
+
     private long untilNs = Long.MIN_VALUE;
-    private int lateCalls;
+    private long lateCalls;
+    private long shedCalls;
 
     /** Whether the newest calls are served first, because their callers are still there. */
     boolean isOn(final long nowNs) {
@@ -25,17 +29,26 @@ final class Overload {
     }
 
     void onLate(final long nowNs) {
-        lateCalls = isOn(nowNs) ? Math.min(LATE_CALLS, lateCalls + 1) : 1;
+        if (!isOn(nowNs)) {
+            lateCalls = 0;
+            shedCalls = 0;
+        }
+        lateCalls++;
         untilNs = nowNs + LASTS_NS;
     }
 
     boolean isShedding(final long nowNs) {
-        return isOn(nowNs) && lateCalls == LATE_CALLS;
+        return isOn(nowNs) && lateCalls >= LATE_CALLS;
+    }
+
+    void onShed() {
+        shedCalls++;
     }
 
     /** Whether to reject the call now, given the time for which a call occupies a slot. */
     boolean sheds(final long nowNs, final Call call, final long slotNs) {
         return isShedding(nowNs)
+                && shedCalls < lateCalls * SHED_PER_LATE_CALL
                 && !call.request.mayWait()
                 && nowNs - call.outcome.startedNs >= HOPELESS_NS + slotNs
                 && SplitMix.mix(call.callId) % PROBE_EVERY != 0;

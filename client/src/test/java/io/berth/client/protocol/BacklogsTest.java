@@ -178,6 +178,15 @@ class BacklogsTest {
         assertTrue(rejected() >= least && rejected() <= most, rejected() + " calls");
     }
 
+    @Test
+    void shouldRejectAtMost32CallsForEachLateOne() {
+        overload(16);
+        invoke(800, false);
+        world.pass(900);
+
+        assertEquals(16 * 32, rejected());
+    }
+
     private long rejected() {
         return ends().stream().filter(end -> end.matches("call .* DEADLINE")).count();
     }
