@@ -146,7 +146,12 @@ public final class DemandBoard implements DemandView {
         final int perSandbox = functions.perSandbox(function);
         client.wanted =
                 SlotRule.wanted(
-                        client, cost, functions.get(function, FunctionTable.IDLE) * perSandbox);
+                        client,
+                        cost,
+                        functions.get(function, FunctionTable.IDLE) * perSandbox,
+                        isSynthetic || cpu.hasIdle()
+                                ? 0
+                                : functions.get(function, FunctionTable.AVERAGE_START_NS));
         final double wanted = entry.sum(one -> one.wanted);
         final double cores = fairCores(function, entry, cpu);
         final double cap =
@@ -161,7 +166,7 @@ public final class DemandBoard implements DemandView {
         final double step =
                 isSynthetic || cpu.hasIdle() && SlotRule.mostlyWaits(client, cost)
                         ? wanted
-                        : nextStep(function, entry, SlotRule.gainsLittle(client, cost), cores);
+                        : nextStep(function, entry, client, cost, cores);
         client.advised =
                 Math.max(1, Math.round(client.wanted * Math.min(1, Math.min(cap, step) / wanted)));
         if (SlotRule.isBlocked(client, cost, cpu.load())) {
@@ -175,7 +180,12 @@ public final class DemandBoard implements DemandView {
     }
 
     private double nextStep(
-            final int function, final Entry entry, final boolean gainsLittle, final double cores) {
+            final int function,
+            final Entry entry,
+            final ClientDemand client,
+            final CallCost cost,
+            final double cores) {
+        final boolean gainsLittle = SlotRule.gainsLittle(client, cost);
         final int starting = functions.get(function, FunctionTable.KEPT_STARTING);
         if (starting > 0 || entry.backlogSinceNs == 0 || entry.sum(one -> one.backlog) == 0) {
             entry.backlogSinceNs = state.nowNs();
@@ -197,11 +207,18 @@ public final class DemandBoard implements DemandView {
                         entry.sum(ClientDemand::backlogNs))) {
             return paid;
         }
+        if (gainsLittle || yields) {
+            return Math.max(
+                    paid, SlotRule.slowStep(ready, cores, state.nowNs() - entry.backlogSinceNs));
+        }
+        // A first call loads code, so a guess from it overstates the need.
+        final boolean isStarved =
+                !cpuOf(function).hasIdle()
+                        && SlotRule.isShort(cost)
+                        && (!entry.cost.isKnown() || SlotRule.isStarved(client, cost));
         return Math.max(
                 paid,
-                gainsLittle || yields
-                        ? SlotRule.slowStep(ready, cores, state.nowNs() - entry.backlogSinceNs)
-                        : SlotRule.fastStep(ready, cores));
+                isStarved ? SlotRule.starvedStep(ready, cores) : SlotRule.fastStep(ready, cores));
     }
 
     /** Returns the slots that cost no further start, and may be used without a measurement. */

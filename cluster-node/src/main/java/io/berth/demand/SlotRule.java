@@ -43,8 +43,15 @@ final class SlotRule {
 
     private SlotRule() {}
 
-    /** Returns the slots for a client's arrivals and backlog, with headroom. */
-    static double wanted(final ClientDemand client, final CallCost cost, final int idleSlots) {
+    /**
+     * Returns the slots for a client's arrivals and backlog, with headroom. A backlog that is
+     * served before a start ends needs no start.
+     */
+    static double wanted(
+            final ClientDemand client,
+            final CallCost cost,
+            final int idleSlots,
+            final long startNs) {
         final double slotNs = cost.isKnown() ? slotNs(client, cost) : DRAIN_NS;
         final double seenNs = Math.max(slotNs, client.meanRunNs + client.transitNs);
         final double busy =
@@ -52,7 +59,9 @@ final class SlotRule {
                         cost.isKnown() ? client.callsPerSecond * slotNs / 1e9 : 0,
                         client.running * slotNs / seenNs);
         final double forBacklog =
-                Math.min(client.backlog, Math.max(idleSlots, client.backlog * slotNs / DRAIN_NS));
+                Math.min(
+                        client.backlog,
+                        Math.max(idleSlots, client.backlog * slotNs / Math.max(DRAIN_NS, startNs)));
         return busy + forBacklog + DEVIATIONS * Math.sqrt(busy) + 1;
     }
 
@@ -95,6 +104,20 @@ final class SlotRule {
     /** Returns the slots that a function may have before its next starts have finished. */
     static double fastStep(final int readySlots, final double cores) {
         return readySlots == 0 ? cores : readySlots + Math.max(readySlots, 2 * cores + 1);
+    }
+
+    /** Whether calls take over twice their run time, so that starts would slow them further. */
+    static boolean isStarved(final ClientDemand client, final CallCost cost) {
+        return client.meanRunNs + client.transitNs > 2 * cost.runNs();
+    }
+
+    static boolean isShort(final CallCost cost) {
+        return cost.isKnown() && cost.runNs() < LONG_CALL_NS;
+    }
+
+    /** Like {@link #fastStep}, but leaves half of the cores to the running calls. */
+    static double starvedStep(final int readySlots, final double cores) {
+        return Math.max(cores, readySlots + Math.max(1, cores / 2));
     }
 
     /** Like {@link #fastStep}, given how long the backlog has lasted since the last start. */

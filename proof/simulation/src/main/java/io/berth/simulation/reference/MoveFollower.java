@@ -121,11 +121,21 @@ final class MoveFollower {
         }
     }
 
+    private boolean mayMove(final Function function, final Worker from, final Worker to) {
+        final boolean isBrief =
+                (function.soloNs + LoadRules.HANDOVER_NS) / CORE * function.share < 1_000_000;
+        return cell.level < 4
+                || !isBrief
+                || !LoadRules.hasIdleCpu(from.idle, from.available)
+                        && to.idle >= Math.min(CORE, to.cores / 2);
+    }
+
     private boolean isBetter(final Box box, final Invocation booking) {
-        return isWorthMoving(
-                booking.function,
-                load.slowdown(booking.box.worker, booking.function.share),
-                load.slowdown(box.worker));
+        return mayMove(booking.function, booking.box.worker, box.worker)
+                && isWorthMoving(
+                        booking.function,
+                        load.slowdown(booking.box.worker, booking.function.share),
+                        load.slowdown(box.worker));
     }
 
     // ---- starts and evictions
