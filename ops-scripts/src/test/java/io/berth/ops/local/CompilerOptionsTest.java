@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,5 +46,17 @@ class CompilerOptionsTest {
 
         assertFalse(context.nodeJvmOptions().contains(FIRST_ONLY));
         assertFalse(context.workerJvmOptions().contains(LESS_INLINING));
+    }
+
+    @Test
+    void shouldGiveServicesTheOptionsOfALocalCluster() throws IOException {
+        final List<String> before = context.frontEndJvmOptions();
+        final List<String> added = new ArrayList<>(context.fitJvmsTo(2).frontEndJvmOptions());
+        added.removeAll(before);
+
+        assertTrue(
+                Files.readString(Path.of("src/main/dist/bin/berth-service"))
+                        .replaceAll("\\s+", " ")
+                        .contains("( " + String.join(" ", added) + " )"));
     }
 }
