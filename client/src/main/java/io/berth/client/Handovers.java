@@ -142,7 +142,8 @@ public final class Handovers {
         final Target part =
                 new Target(
                         target.tenant, target.name, (target.sandboxes * steps + STEPS - 1) / STEPS);
-        return step(part, HandoverStep.PREPARE) == 0 && part.sandboxes == target.sandboxes;
+        return step(part, HandoverStep.PREPARE) == 0
+                && (hasFailed || part.sandboxes == target.sandboxes);
     }
 
     /** Returns the sandboxes that are not ready. A failed step must not fail a committed change. */

@@ -55,6 +55,7 @@ final class Installation implements AutoCloseable {
         environment.put("PATH", directory.resolve("usr/bin") + ":" + System.getenv("PATH"));
         environment.put("BERTH_JAVA_HOME", System.getProperty("java.home"));
         environment.put("BERTH_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        environment.put("BERTH_WARM_UP_CALLS", "400");
         environment.put("BERTH_KEY", directory.resolve("operator.key").toString());
         final Process process = builder.start();
         started.add(process);

@@ -109,7 +109,6 @@ public final class DriverDirectory implements AutoCloseable {
     }
 
     /** Returns the parent of Aeron's default driver directory. */
-    /** Returns the directory in which {@link #takeNew} makes its directories. */
     public static Path sharedMemory() {
         return Path.of(CommonContext.AERON_DIR_PROP_DEFAULT).toAbsolutePath().getParent();
     }

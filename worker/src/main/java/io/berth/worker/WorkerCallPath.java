@@ -16,7 +16,6 @@ import io.berth.worker.usage.Tallies;
 import io.berth.worker.warmup.BookedCaller;
 import io.berth.worker.warmup.StartingBalancer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,9 +26,6 @@ import org.agrona.concurrent.IdleStrategy;
 /** A second worker in this process, for the warm-up. It shares only code with the real one. */
 final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
     private static final long TIMEOUT_MS = 10_000;
-
-    /** No directory can be made here, so log lines are formatted and then dropped. */
-    private static final Path NO_LOGS = Path.of("/dev/null/logs");
 
     private final BackgroundThread thread =
             new BackgroundThread("berth-warm-up-worker", TIMEOUT_MS, this::run);
@@ -58,7 +54,7 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
                             line -> {},
                             History.NONE,
                             cycle::wake,
-                            new FunctionLogs(NO_LOGS),
+                            FunctionLogs.discarding(sandboxes.loop()),
                             sandboxes,
                             (link, handler) -> new StartingBalancer(handler, caller));
         } catch (final RuntimeException problem) {

@@ -162,7 +162,7 @@ class WorkerStartTest {
             process.destroyForcibly();
         }
         final List<String> lines = new ArrayList<>(Files.readAllLines(said));
-        lines.removeIf(line -> line.contains(" berth worker: settings from file: "));
+        lines.removeIf(line -> line.contains(" berth worker: settings from "));
         assertEquals(1, lines.size(), lines::toString);
         assertEquals(code, process.exitValue(), lines::toString);
         final String line = lines.get(0);

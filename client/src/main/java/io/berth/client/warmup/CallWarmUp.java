@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
  */
 public final class CallWarmUp implements AutoCloseable {
     public static final String KEY = "berth.warm.up.calls";
+    public static final String VARIABLE = "BERTH_WARM_UP_CALLS";
 
     /** After these calls, the classes are loaded and the code is no longer interpreted. */
     static final int FIRST_CALLS = 400;
@@ -35,6 +36,9 @@ public final class CallWarmUp implements AutoCloseable {
 
     /** The warm-up takes about 12 MiB, and must not take them from real streams. */
     private static final long MIN_SHARED_MEMORY = 128 << 20;
+
+    /** With fewer cores, as under a CPU quota, the warm-up would delay real calls. */
+    private static final boolean HAS_SPARE_CORES = Runtime.getRuntime().availableProcessors() > 2;
 
     private final CompletableFuture<Void> firstCalls =
             new CompletableFuture<Void>()
@@ -146,10 +150,13 @@ public final class CallWarmUp implements AutoCloseable {
         // This discards the period of the warm-up's own calls.
         wasIdle.getAsBoolean();
         long pauseMs = PAUSE_MS;
+        long calledBefore = realCalls.getAsLong();
         while (System.nanoTime() - startNs < LIMIT_NS && !thread.pause(pauseMs) && !isWarm()) {
-            if (wasIdle.getAsBoolean()) {
+            final long called = realCalls.getAsLong();
+            if (wasIdle.getAsBoolean() && (HAS_SPARE_CORES || called == calledBefore)) {
                 return true;
             }
+            calledBefore = called;
             pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
         }
         return false;

@@ -324,7 +324,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (response.body().length > SLICE) {
             write(head, () -> writeSlices(response.body(), 0, this::endBody));
         } else if (isFrequent(head.status()) && !hasTls) {
-            // Bypass the pipeline for speed. The encoder has no special rules for status 200.
+            // Bypass the pipeline for speed. The encoder has no special rules for these statuses.
             waitForPeer();
             afterWrite(
                     ShortWrites.writeAndFlush(

@@ -505,6 +505,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                 .filter(which)
                 .filter(process -> !process.isRunning())
                 .forEach(process -> DriverDirectory.clear(process.aeronDirectory()));
+        DriverDirectory.clearAbandoned();
     }
 
     private static void end(final List<LocalProcess> processes) {

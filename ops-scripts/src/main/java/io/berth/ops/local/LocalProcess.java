@@ -1,5 +1,6 @@
 package io.berth.ops.local;
 
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
@@ -97,7 +98,10 @@ public final class LocalProcess {
                                     ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                             .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
             // Only the properties files may configure a local cluster, not the environment.
-            builder.environment().keySet().removeIf(key -> key.startsWith("BERTH_"));
+            // The warm-up changes only its speed.
+            builder.environment()
+                    .keySet()
+                    .removeIf(key -> key.startsWith("BERTH_") && !key.equals(CallWarmUp.VARIABLE));
             Files.deleteIfExists(downFile());
             final Process process = builder.start();
             child = process;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.ops.BerthCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,7 +109,9 @@ class TutorialTest {
                 new ProcessBuilder("bash", "-xc", script)
                         .directory(dir.toFile())
                         .redirectError(errors.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("BERTH_"));
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.startsWith("BERTH_") && !name.equals(CallWarmUp.VARIABLE));
         builder.environment().put("TMPDIR", dir.toString());
         final Process shell = builder.start();
         try {

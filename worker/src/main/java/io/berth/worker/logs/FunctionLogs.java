@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
@@ -41,6 +42,16 @@ public final class FunctionLogs implements AutoCloseable {
                 MAX_FILES,
                 System::currentTimeMillis,
                 LogWriter.onOwnThread());
+    }
+
+    /** Returns logs that format their lines and then drop them, without a thread of their own. */
+    public static FunctionLogs discarding(final ScheduledExecutorService executor) {
+        return new FunctionLogs(
+                Path.of("/dev/null/logs"),
+                MAX_FILE_BYTES,
+                MAX_FILES,
+                System::currentTimeMillis,
+                LogWriter.on(executor));
     }
 
     FunctionLogs(

@@ -36,6 +36,10 @@ final class LogWriter {
                             thread.setDaemon(true);
                             return thread;
                         });
+        return on(executor);
+    }
+
+    static LogWriter on(final ScheduledExecutorService executor) {
         return new LogWriter(
                 work -> executor.schedule(work, DELAY_MS, TimeUnit.MILLISECONDS), executor);
     }

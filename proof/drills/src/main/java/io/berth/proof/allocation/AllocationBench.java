@@ -2,11 +2,13 @@ package io.berth.proof.allocation;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.Cluster;
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Harness;
+import io.berth.wire.BookingMark;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +43,7 @@ public final class AllocationBench extends Harness {
                 new LocalClusterContext().nodes(3).workers(3).profile(settings.profile());
         settings.jvmOptions().forEach(context::nodeJvmOption);
         settings.jvmOptions().forEach(context::workerJvmOption);
-        start(context);
+        start(context.workerProperty(CallWarmUp.KEY, "0"));
         setTenant(TENANT, CONCURRENCY);
         createFunction(provisioned(TENANT, FUNCTION, SANDBOXES));
         try (SteadyCalls calls = new SteadyCalls(cluster().ingress(), LIMIT, RUN_NS)) {
@@ -55,7 +57,7 @@ public final class AllocationBench extends Harness {
         calls.run(settings.ratePerSecond(), TimeUnit.SECONDS.toNanos(settings.warmUpS()));
         calls.drain();
         step("idle for 10 s");
-        calls.run(0, TimeUnit.SECONDS.toNanos(1));
+        calls.run(0, BookingMark.idleLimitNs(Long.MAX_VALUE));
         final Moment idleFrom = look(calls);
         calls.run(0, IDLE_NS);
         final Moment idleTo = look(calls);

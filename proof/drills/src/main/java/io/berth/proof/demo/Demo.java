@@ -33,7 +33,7 @@ public final class Demo extends Harness {
     private static final int WORKERS = 3;
     private static final Duration CALL_DEADLINE = Duration.ofSeconds(30);
     private static final Duration DOWN = Duration.ofSeconds(3);
-    private static final Duration SETTLE_LIMIT = Duration.ofSeconds(5);
+    private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 

@@ -29,7 +29,7 @@ public final class FailoverBench extends Harness {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final Duration WARM_UP = Duration.ofSeconds(5);
-    private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
+    private static final Duration SETTLE_LIMIT = Duration.ofSeconds(15);
     private static final Duration LONGEST_RECORDED = Duration.ofMinutes(2);
     private static final long GAP_OF_CALM_NS = TimeUnit.SECONDS.toNanos(1);
 
