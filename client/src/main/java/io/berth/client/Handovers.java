@@ -4,6 +4,7 @@ import io.berth.schemas.protocol.HandoverStep;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -23,7 +24,10 @@ public final class Handovers {
     /** Starts are spread over this many steps, so that they do not take all CPU from the calls. */
     private static final int STEPS = 4;
 
-    private static final int POLLS_PER_STEP = 3;
+    private static final long SHORTEST_STEP_NS = 150_000_000L;
+
+    /** A step waits this long for the starts of the previous one. */
+    private static final long LONGEST_STEP_NS = 1_000_000_000L;
 
     private static final int MAX_SANDBOXES = 0xFFFE;
 
@@ -126,9 +130,16 @@ public final class Handovers {
     private void prepare(final List<Target> targets) {
         final long startNs = System.nanoTime();
         final List<Target> pending = new ArrayList<>(targets);
-        for (int polls = 0; ; polls++) {
-            final int steps = Math.min(STEPS, 1 + polls / POLLS_PER_STEP);
-            pending.removeIf(target -> isPrepared(target, steps));
+        int steps = 1;
+        long steppedNs = startNs;
+        while (true) {
+            final boolean areReady = prepare(pending, steps);
+            if (steps < STEPS
+                    && System.nanoTime() - steppedNs
+                            >= (areReady ? SHORTEST_STEP_NS : LONGEST_STEP_NS)) {
+                steps++;
+                steppedNs = System.nanoTime();
+            }
             if (pending.isEmpty()
                     || System.nanoTime() - startNs > LONGEST_WAIT_NS
                     || Thread.currentThread().isInterrupted()) {
@@ -138,12 +149,19 @@ public final class Handovers {
         }
     }
 
-    private boolean isPrepared(final Target target, final int steps) {
-        final Target part =
-                new Target(
-                        target.tenant, target.name, (target.sandboxes * steps + STEPS - 1) / STEPS);
-        return step(part, HandoverStep.PREPARE) == 0
-                && (hasFailed || part.sandboxes == target.sandboxes);
+    /** Returns whether the sandboxes of these steps are ready, and removes complete targets. */
+    private boolean prepare(final List<Target> pending, final int steps) {
+        boolean areReady = true;
+        for (final Iterator<Target> all = pending.iterator(); all.hasNext(); ) {
+            final Target target = all.next();
+            final int part = (target.sandboxes * steps + STEPS - 1) / STEPS;
+            if (step(new Target(target.tenant, target.name, part), HandoverStep.PREPARE) > 0) {
+                areReady = false;
+            } else if (hasFailed || part == target.sandboxes) {
+                all.remove();
+            }
+        }
+        return areReady;
     }
 
     /** Returns the sandboxes that are not ready. A failed step must not fail a committed change. */
