@@ -46,10 +46,13 @@ record CallCost(long runNs, long cpuNs) {
      * threads for a function's I/O, which would add sandboxes just when CPU is short.
      */
     CallCost correctedBy(final ClientDemand client, final boolean hasIdleCpu) {
+        final long transitNs = hasIdleCpu ? client.transitNs : client.recentLongestTransitNs;
         final long withoutDelays =
-                Math.max(Math.min(cpuNs, runNs), runNs - STARVED_TRANSITS * client.transitNs);
+                Math.max(Math.min(cpuNs, runNs), runNs - STARVED_TRANSITS * transitNs);
         final long atLeast =
-                Math.min(client.shortestRunNs, runNs + (hasIdleCpu ? UNMEASURED_WAIT_NS : 0));
+                hasIdleCpu
+                        ? Math.min(client.shortestRunNs, runNs + UNMEASURED_WAIT_NS)
+                        : Math.min(client.recentShortestRunNs, runNs);
         return new CallCost(Math.max(1, Math.max(withoutDelays, atLeast)), cpuNs);
     }
 }

@@ -7,6 +7,12 @@ final class ClientDemand {
     private static final long NS_PER_US = 1_000;
     private static final long MAX_CALLS = 1 << 24;
 
+    /** A longer transit was a pause or a first connection, which says nothing about later runs. */
+    private static final long LONGEST_DELAY_NS = 15_000_000;
+
+    /** An extreme loses half of its weight in this time. */
+    private static final double HALF_LIFE_NS = 3e9;
+
     final long sessionId;
     long reportedNs;
     long callsPerSecond;
@@ -17,6 +23,11 @@ final class ClientDemand {
     long shortestRunNs;
     long transitNs;
     long stalledNs;
+
+    /** The extremes of recent reports. A single report may cover only one or two runs. */
+    long recentShortestRunNs;
+
+    long recentLongestTransitNs;
 
     /** The slots that this client's work needs. */
     double wanted;
@@ -29,6 +40,7 @@ final class ClientDemand {
     }
 
     void read(final long nowNs, final DemandDecoder.FunctionsDecoder report) {
+        final double fade = StrictMath.pow(2, (nowNs - reportedNs) / HALF_LIFE_NS);
         reportedNs = nowNs;
         callsPerSecond = Math.min(MAX_CALLS, report.callsPerSecond());
         running = Math.min(MAX_CALLS, report.running());
@@ -38,6 +50,15 @@ final class ClientDemand {
         shortestRunNs = report.shortestRunUs() * NS_PER_US;
         transitNs = report.transitUs() * NS_PER_US;
         stalledNs = running == 0 ? 0 : report.stalledUs() * NS_PER_US;
+        recentShortestRunNs =
+                recentShortestRunNs == 0
+                        ? shortestRunNs
+                        : (long) Math.min(shortestRunNs, recentShortestRunNs * fade);
+        recentLongestTransitNs =
+                (long)
+                        Math.max(
+                                transitNs,
+                                Math.min(LONGEST_DELAY_NS, recentLongestTransitNs / fade));
     }
 
     long held() {

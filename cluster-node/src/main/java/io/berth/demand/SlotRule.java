@@ -86,7 +86,7 @@ final class SlotRule {
     /** Whether calls spend their time in Berth itself, so that a start only takes CPU from them. */
     static boolean gainsLittle(final ClientDemand client, final CallCost cost) {
         return client.meanRunNs > 0
-                && client.shortestRunNs <= BRIEF_CALL_NS + 2 * client.transitNs
+                && client.recentShortestRunNs <= BRIEF_CALL_NS + 2 * client.transitNs
                 && cost.runNs() <= BLOCKED_AFTER_RUNS * (BRIEF_CALL_NS + client.transitNs);
     }
 

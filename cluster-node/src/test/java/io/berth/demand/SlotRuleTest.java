@@ -1,0 +1,87 @@
+package io.berth.demand;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.schemas.protocol.DemandDecoder;
+import io.berth.schemas.protocol.DemandEncoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SlotRuleTest {
+    private static final long MS = 1_000_000;
+    private static final CallCost INFLATED = new CallCost(26 * MS, MS / 2);
+
+    private final ClientDemand client = new ClientDemand(1);
+
+    private void report(final long atMs, final long runMs, final long transitMs) {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        new DemandEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .functionsCount(1)
+                .next()
+                .backlog(200)
+                .meanRunUs(runMs * 1_000)
+                .shortestRunUs(runMs * 1_000)
+                .transitUs(transitMs * 1_000);
+        client.read(
+                atMs * MS,
+                new DemandDecoder()
+                        .wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder())
+                        .functions()
+                        .next());
+    }
+
+    @Test
+    void shouldNotMistakeTheDelaysOfASaturatedWorkerForALongerRun() {
+        report(0, 2, 12);
+        report(100, 26, 1);
+
+        assertEquals(2 * MS, INFLATED.correctedBy(client, false).runNs(), MS / 10);
+    }
+
+    @Test
+    void shouldBelieveALongerRunBesideIdleCpu() {
+        report(0, 2, 12);
+        report(100, 26, 1);
+
+        assertEquals(26 * MS, INFLATED.correctedBy(client, true).runNs());
+    }
+
+    @Test
+    void shouldBelieveALongerRunThatLasts() {
+        report(0, 2, 12);
+        for (int second = 1; second <= 12; second++) {
+            report(second * 1_000, 26, 1);
+        }
+
+        assertEquals(26 * MS, INFLATED.correctedBy(client, false).runNs());
+    }
+
+    @Test
+    void shouldBelieveMostOfAMuchLongerRunAtOnceEvenAfterAPause() {
+        report(0, 3, 500);
+        report(100, 300, 1);
+
+        assertEquals(255 * MS, new CallCost(300 * MS, MS).correctedBy(client, false).runNs());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 41", "100, 41", "2000, 3"})
+    void shouldWantFewerSlotsForABacklogIfStartsAreSlow(final long startMs, final int slots) {
+        report(0, 19, 1);
+
+        assertEquals(
+                slots, SlotRule.wanted(client, new CallCost(19 * MS, MS), 0, startMs * MS), 0.01);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0.9, 39, true", "2, 1, 0, false", "2, 0, 40, false", "0, 0, 0, false"})
+    void shouldStartNothingForAShortBacklogOfMostlyUnusedSlots(
+            final int ready, final double occupied, final long backlogMs, final boolean isEnough) {
+        assertEquals(isEnough, SlotRule.suffice(ready, occupied, backlogMs * MS));
+    }
+}
