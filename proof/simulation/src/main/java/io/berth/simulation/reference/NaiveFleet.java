@@ -189,7 +189,10 @@ abstract class NaiveFleet extends NaiveState {
         if (slot.holder != null && slot.holder.isChosen) {
             final Invocation served = slot.holder.recalledFor;
             recalledFree.add(slot.box);
-            toServe.add(served);
+            // A withdrawn recall gives its call no priority, even if that call is queued again.
+            if (served == null || slot.holder.isRecalled) {
+                toServe.add(served);
+            }
             open.values().stream()
                     .filter(one -> one.recalledFor == served && one.isToEnd())
                     .forEach(one -> one.recalledFor = null);
