@@ -8,6 +8,7 @@ import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.InvocationState;
+import io.berth.wire.Qualifier;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +73,14 @@ public final class ExplainCommand extends CellCommand {
 
     private Map<String, ?> ofFunction(final AdminSession cell) {
         final List<ExplainedCall> all = cell.explain(tenant, subject);
+        if (all == null
+                && subject.contains(":")
+                && Qualifier.isAlias(subject.substring(subject.lastIndexOf(':') + 1))) {
+            throw new CheckFailed(
+                    "calls are recorded by version, not by alias: name the version of "
+                            + subject
+                            + ", which 'berth functions describe' shows");
+        }
         if (all == null) {
             throw new CheckFailed(
                     "no function "

@@ -3,6 +3,7 @@ package io.berth.system.lambda;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.client.FunctionInfo;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.system.Installed;
 import io.berth.system.Said;
@@ -107,15 +108,7 @@ class LoadBalancingTest {
     void shouldShowABacklogAndRedeployUnderItWithoutAFailedCall() {
         deployAndMeasure("redeployed");
         final AtomicBoolean isOver = new AtomicBoolean();
-        final CompletableFuture<Void> load =
-                CompletableFuture.runAsync(
-                        () -> {
-                            while (!isOver.get()) {
-                                assertEquals(
-                                        Set.of(200),
-                                        statuses(callers(24, 4, caller -> "redeployed", "{}")));
-                            }
-                        });
+        final CompletableFuture<Void> load = callUntil(isOver, "redeployed");
         try {
             cell.await(
                     "explain to name the cap",
@@ -135,6 +128,51 @@ class LoadBalancingTest {
             isOver.set(true);
         }
         load.join();
+    }
+
+    @Test
+    void shouldStartAVersionBeforeABusyAliasMovesToIt() {
+        deploy("aliased");
+        lambda.publishVersion(request -> request.functionName("aliased"));
+        lambda.updateFunctionConfiguration(request -> request.functionName("aliased").timeout(59));
+        lambda.publishVersion(request -> request.functionName("aliased"));
+        lambda.createAlias(
+                request -> request.functionName("aliased").name("live").functionVersion("1"));
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final CompletableFuture<Void> load = callUntil(isOver, "aliased:live");
+        try {
+            cell.await(
+                    "bookings",
+                    () ->
+                            cell.operator()
+                                            .describeFunction("default", "aliased:1")
+                                            .bookings()
+                                            .running()
+                                    > 0);
+            lambda.updateAlias(
+                    request -> request.functionName("aliased").name("live").functionVersion("2"));
+
+            final FunctionInfo next = cell.operator().describeFunction("default", "aliased:2");
+            assertTrue(next.idle() + next.busy() > 0, "the version has no ready sandbox");
+        } finally {
+            isOver.set(true);
+        }
+        load.join();
+        assertTrue(
+                Said.run("explain aliased:live --dir", cell.cluster().directory().toString())
+                        .toString()
+                        .contains("name the version"));
+    }
+
+    private static CompletableFuture<Void> callUntil(
+            final AtomicBoolean isOver, final String function) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    while (!isOver.get()) {
+                        assertEquals(
+                                Set.of(200), statuses(callers(24, 4, caller -> function, "{}")));
+                    }
+                });
     }
 
     private static Set<String> sandboxesOf(final String function) {
