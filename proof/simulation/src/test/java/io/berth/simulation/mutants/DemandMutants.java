@@ -48,7 +48,7 @@ final class DemandMutants {
                             "Rebalancer",
                             "!core.loads.hasIdleCpu(from)",
                             "true",
-                            "brief calls leave",
+                            "may not move|brief calls leave",
                             judged("brief calls beside other programs")),
                     ofClient(
                             "ignores the advised slots",
