@@ -157,10 +157,15 @@ class WholeUpgradeTest {
             store.startAll();
             harness.await("the members to have the same digests", store::haveOneState);
         } else {
-            harness.await(
-                    "the worker to register",
-                    () -> harness.worker(process).state() == WorkerState.ACTIVE);
+            harness.await("the worker to register", () -> isActive(process));
         }
+    }
+
+    /** The cluster may have removed the stopped worker before its successor registers. */
+    private boolean isActive(final LocalProcess worker) {
+        return harness.operator().listWorkers().stream()
+                .filter(info -> info.name().equals(worker.name()))
+                .anyMatch(info -> info.state() == WorkerState.ACTIVE);
     }
 
     private void assertOlderMemberExits() throws IOException {
