@@ -18,9 +18,9 @@ import org.w3c.dom.NodeList;
  * directory to which the finished codecs are moved.
  */
 final class EncoderVersions {
-    private static final String JAVA = "(?<= SCHEMA_VERSION = )\\d+";
+    private static final String JAVA = "(?<before> SCHEMA_VERSION = )\\d+";
     private static final String CPP =
-            "(?<=(SBE_SCHEMA_VERSION = "
+            "(?<before>(?:SBE_SCHEMA_VERSION = "
                     + "|sbeSchemaVersion\\(\\) SBE_NOEXCEPT\\s{1,9}\\{\\s{1,9}return )"
                     + "static_cast<std::uint16_t>\\()\\d+";
 
@@ -95,7 +95,8 @@ final class EncoderVersions {
     private static void replace(final Path codec, final String pattern, final String version)
             throws IOException {
         if (Files.exists(codec)) {
-            Files.writeString(codec, Files.readString(codec).replaceAll(pattern, version));
+            Files.writeString(
+                    codec, Files.readString(codec).replaceAll(pattern, "${before}" + version));
         }
     }
 }
