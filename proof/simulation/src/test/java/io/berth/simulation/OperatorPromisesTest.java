@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class OperatorPromisesTest {
     @Test
     void shouldFindAnUnreservedPoolThatIsOverdrawn() {
-        assertFound(ContractTampering::reservingOnlyOne, "unreserved limit of tenant", 31);
+        assertFound(ContractTampering::reservingOnlyOne, "unreserved limit of tenant", 42);
     }
 
     @Test
     void shouldFindAFunctionThatIsNotSwitchedOff() {
-        assertFoundByTwin(ContractTampering::switchingNothingOff, "its function is disabled");
+        assertFoundByTwin(ContractTampering::switchingNothingOff, "its function is disabled", 32);
     }
 
     @Test
@@ -28,7 +28,9 @@ class OperatorPromisesTest {
     @Test
     void shouldFindStartsAheadAboveTheirRate() {
         assertFoundByTwin(
-                ContractTampering::startingAheadWithoutRate, "start exceeds the provisioning rate");
+                ContractTampering::startingAheadWithoutRate,
+                "start exceeds the provisioning rate",
+                8);
     }
 
     @Test
@@ -48,12 +50,12 @@ class OperatorPromisesTest {
 
     @Test
     void shouldFindADrainThatIsNotCarriedOut() {
-        assertFoundByTwin(ContractTampering::drainingNoWorker, "the worker is DRAINING");
+        assertFoundByTwin(ContractTampering::drainingNoWorker, "the worker is DRAINING", 10);
     }
 
     @Test
     void shouldFindAPlacementInAnEvacuatedZone() {
-        assertFound(ContractTampering::evacuatingNoZone, "on a worker that drains");
+        assertFound(ContractTampering::evacuatingNoZone, "on a worker that drains", 15);
     }
 
     @Test
@@ -63,12 +65,13 @@ class OperatorPromisesTest {
 
     @Test
     void shouldFindAProvisionedSandboxThatIsStopped() {
-        assertFound(ContractTampering::provisioningNothing, "stopped although");
+        assertFound(ContractTampering::provisioningNothing, "stopped although", 8);
     }
 
     @Test
     void shouldFindThatNothingIsStartedAhead() {
-        assertFound(ContractTampering::provisioningNothing, "the provisioned sandboxes to start");
+        assertFound(
+                ContractTampering::provisioningNothing, "the provisioned sandboxes to start", 5);
     }
 
     @Test

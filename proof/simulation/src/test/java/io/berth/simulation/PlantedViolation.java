@@ -22,7 +22,12 @@ public final class PlantedViolation {
 
     /** The same by the naive twin, which sees the entries as they were sent. */
     static void assertFoundByTwin(final Supplier<Tampering> tampering, final String reason) {
-        assertFound(() -> besideTwin(tampering.get()), reason);
+        assertFoundByTwin(tampering, reason, 1);
+    }
+
+    static void assertFoundByTwin(
+            final Supplier<Tampering> tampering, final String reason, final long firstSeed) {
+        assertFound(() -> besideTwin(tampering.get()), reason, firstSeed);
     }
 
     private static Tampering besideTwin(final Tampering planted) {
