@@ -41,9 +41,12 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
+                  <!-- A short warm-up loads the classes of a call. -->
+                  <environmentVariables><BERTH_WARM_UP_CALLS>400</BERTH_WARM_UP_CALLS></environmentVariables>
                   <arguments>
                     <argument>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argument>
                     <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-Dio.berth.short.lived=true</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.berth.system.ClassArchive</argument>
@@ -61,6 +64,21 @@
                 <io.berth.short.lived>true</io.berth.short.lived>
               </systemPropertyVariables>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration><excludedGroups>concurrent,waiting</excludedGroups></configuration>
+              </execution>
+              <execution>
+                <!-- These classes mostly wait for timeouts, so two of them need no more CPU than one of the others. -->
+                <id>waiting</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>long &amp; waiting</groups>
+                  <forkCount>2</forkCount>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 /** Starts a real node: only Aeron says what it thinks of the versions in a log and a snapshot. */
 @Timeout(120)
 @Tag("long")
+@Tag("concurrent")
 class ReleasedCellTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
 

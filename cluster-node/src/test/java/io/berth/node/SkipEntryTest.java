@@ -83,6 +83,7 @@ class SkipEntryTest {
     }
 
     @Tag("long")
+    @Tag("concurrent")
     @ParameterizedTest
     @ValueSource(strings = {"clientHello", "sessionClosed", "timerFired", "newTerm"})
     void shouldStopAtTheSameEntryInEachReplayAndGoOnWithoutIt(
@@ -147,6 +148,7 @@ class SkipEntryTest {
     }
 
     @Tag("long")
+    @Tag("concurrent")
     @Test
     void shouldStopWhereTheDigestBeforeTheEntryIsAnother(@TempDir final Path dir) throws Exception {
         final TestCell cell = new TestCell(dir, 1);

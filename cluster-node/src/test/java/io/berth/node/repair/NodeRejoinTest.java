@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real nodes: what is asked and fetched is Aeron's. */
 @Timeout(120)
 @Tag("long")
+@Tag("concurrent")
 class NodeRejoinTest {
     private static final int NODES = 3;
     private static final int LIMIT_S = 60;

@@ -352,6 +352,12 @@ public final class LocalClusterContext {
         return eventMembers;
     }
 
+    /** Adds a JVM option for the members of the event store. */
+    public LocalClusterContext eventJvmOption(final String option) {
+        eventJvmOptions.add(option);
+        return this;
+    }
+
     List<String> eventJvmOptions() {
         return List.copyOf(eventJvmOptions);
     }
@@ -446,11 +452,11 @@ public final class LocalClusterContext {
     }
 
     LocalClusterContext fitJvmsTo(final int cpus) {
-        if (cpus < nodes + workers) {
+        final boolean isShortLived = Boolean.getBoolean(SHORT_LIVED);
+        if (isShortLived || cpus < nodes + workers) {
             // On a small machine, the JVMs' C2 compilers would starve the processes of CPU.
             addUnlessChosen(nodeJvmOptions, List.of(COMPILERS + 1));
-            final List<String> others =
-                    Boolean.getBoolean(SHORT_LIVED) ? List.of(COMPILERS + 1) : THRIFTY_COMPILER;
+            final List<String> others = isShortLived ? List.of(COMPILERS + 1) : THRIFTY_COMPILER;
             List.of(workerJvmOptions, frontEndJvmOptions, eventJvmOptions)
                     .forEach(options -> addUnlessChosen(options, others));
         }

@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class BerthCommandTest {
+    private static final CommandLine ROOT = BerthCommand.commandLine(System.out, System.err);
+
     @TempDir private Path directory;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -28,7 +30,7 @@ class BerthCommandTest {
 
     static List<List<String>> everyCommand() {
         final List<List<String>> commands = new ArrayList<>();
-        collect(BerthCommand.commandLine(System.out, System.err), List.of(), commands);
+        collect(ROOT, List.of(), commands);
         return commands;
     }
 
@@ -47,6 +49,7 @@ class BerthCommandTest {
     }
 
     @Tag("long")
+    @Tag("concurrent")
     @ParameterizedTest
     @MethodSource("everyCommand")
     void shouldHelpWithEveryCommandAndOption(final List<String> path) {
@@ -58,7 +61,7 @@ class BerthCommandTest {
         final String help = out.toString(StandardCharsets.UTF_8);
         assertTrue(help.startsWith("Usage: " + String.join(" ", prepend("berth", path))), help);
         assertFalse(help.contains("${"), help);
-        CommandLine command = BerthCommand.commandLine(System.out, System.err);
+        CommandLine command = ROOT;
         for (final String name : path) {
             command = command.getSubcommands().get(name);
         }

@@ -70,6 +70,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a cell that requires keys from its start: each forbidden thing is tried on it. */
 @Tag("long")
+@Tag("waiting")
 class AccessTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final InvokeOptions PATIENT = InvokeOptions.defaults().withDeadline(LIMIT);

@@ -18,12 +18,17 @@ public final class BerthProcess {
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 JdkAccess.FLAG,
                                 "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
                                 "-Djava.io.tmpdir=" + temporary,
                                 "-cp",
                                 System.getProperty(
                                         "surefire.test.class.path",
                                         System.getProperty("java.class.path")),
                                 BerthCommand.class.getName()));
+        // The command's own cluster then starts as quickly as those of the tests.
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith("io.berth."))
+                .forEach(name -> line.add(1, "-D" + name + '=' + System.getProperty(name)));
         line.addAll(List.of(arguments));
         return new ProcessBuilder(line);
     }

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Local clusters stand for the hosts: they start processes, and no command gets their directories.
  */
 @Tag("long")
+@Tag("waiting")
 class CellByAddressTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
 

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates a class-data archive of the classes that a node, a worker and a front end load. The build
- * runs it before the long tests, which start hundreds of JVMs: each then needs half the CPU time to
+ * Creates a class-data archive of the classes that the processes of a cluster load. The build runs
+ * it before the long tests, which start hundreds of JVMs: each then needs half the CPU time to
  * start. The distribution's tests and the fast tests run without it.
  */
 public final class ClassArchive {
@@ -64,7 +64,7 @@ public final class ClassArchive {
     private static Set<String> loadedClasses(final Path directory) throws IOException {
         final String option = "-XX:DumpLoadedClassList=";
         final List<Path> lists =
-                Stream.of("node.txt", "worker.txt", "front-end.txt")
+                Stream.of("node.txt", "worker.txt", "front-end.txt", "event-store.txt")
                         .map(directory::resolve)
                         .toList();
         final LocalClusterContext context =
@@ -72,9 +72,11 @@ public final class ClassArchive {
                         .nodes(1)
                         .workers(1)
                         .frontEnds(1)
+                        .eventMembers(1)
                         .nodeJvmOption(option + lists.get(0))
                         .workerJvmOption(option + lists.get(1))
-                        .frontEndJvmOption(option + lists.get(2));
+                        .frontEndJvmOption(option + lists.get(2))
+                        .eventJvmOption(option + lists.get(3));
         try (LocalCluster cluster = LocalCluster.create(context)) {
             new ClusterStarter(cluster, line -> {}).start();
         }

@@ -36,6 +36,7 @@ class DeathsTest {
     }
 
     @Tag("long")
+    @Tag("waiting")
     @Test
     void shouldTellLostAndCountTheSlotsOfAKilledWorker() {
         assertPasses(WorkerDrills.loss(Duration.ofSeconds(2)), RATE, fleet.cluster);

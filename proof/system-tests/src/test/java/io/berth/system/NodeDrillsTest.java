@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * longer ones: {@code berth drill}.
  */
 @Tag("long")
+@Tag("waiting")
 class NodeDrillsTest {
     private static final int RATE = 100;
     private static final int WORKERS = 2;

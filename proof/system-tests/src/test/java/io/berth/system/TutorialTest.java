@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.client.warmup.CallWarmUp;
-import io.berth.ops.BerthCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,12 +84,8 @@ class TutorialTest {
     private void writePrograms() throws IOException {
         writeProgram(
                 "berth",
-                "exec '%s/bin/java' -XX:TieredStopAtLevel=1 %s -cp '%s' %s \"$@\""
-                        .formatted(
-                                System.getProperty("java.home"),
-                                "--add-opens java.base/jdk.internal.misc=ALL-UNNAMED",
-                                System.getProperty("java.class.path"),
-                                BerthCommand.class.getName()));
+                BerthProcess.of(dir).command().stream()
+                        .collect(Collectors.joining("' '", "exec '", "' \"$@\"")));
         writeProgram(
                 "npm",
                 "[ \"$1 $2\" = 'install --prefix' ] && mkdir \"$3/node_modules\" &&"

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Workers stall or die, and a client dies: the drills, on one cluster where they can share it. */
 @Tag("long")
+@Tag("waiting")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorkerLossTest {
     private static final int RATE = 60;

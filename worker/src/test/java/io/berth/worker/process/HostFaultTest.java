@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A worker whose host breaks and is repaired. Each test has a sandbox directory of its own. */
 @Tag("long")
+@Tag("concurrent")
 class HostFaultTest extends RealProcesses {
     private static final String RECOVERED = "the host fault has cleared: sandboxes can start again";
 

@@ -61,6 +61,7 @@ import software.amazon.awssdk.services.lambda.LambdaClient;
 
 /** What people see of one cell, by {@code berth logs} and in a browser. Later tests kill. */
 @Tag("long")
+@Tag("waiting")
 @Timeout(400)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LogsAndPageTest {
