@@ -130,8 +130,8 @@ record Released(String name, String commit, int level) {
     }
 
     /**
-     * Returns a loader of the release's classes, the test classes, and today's libraries. It sees
-     * no product class of this version.
+     * Returns a loader of the release's classes, the test classes, and its own copies of today's
+     * libraries. It sees no product class of this version.
      *
      * @param directory where the jars are unpacked; the caller deletes it.
      */
@@ -151,21 +151,8 @@ record Released(String name, String commit, int level) {
                 classes.add(Path.of(entry).toUri().toURL());
             }
         }
-        return new URLClassLoader(classes.toArray(new URL[0]), new SharedAeron());
-    }
-
-    /** Offers the JDK and this JVM's Aeron, whose classes are already in the class-data archive. */
-    private static final class SharedAeron extends ClassLoader {
-        SharedAeron() {
-            super(getPlatformClassLoader());
-        }
-
-        @Override
-        protected Class<?> findClass(final String name) throws ClassNotFoundException {
-            return name.startsWith("io.aeron.") || name.startsWith("org.agrona.")
-                    ? getSystemClassLoader().loadClass(name)
-                    : super.findClass(name);
-        }
+        return new URLClassLoader(
+                classes.toArray(new URL[0]), ClassLoader.getPlatformClassLoader());
     }
 
     private Path unpackJar(final Path file, final Path directory) throws IOException {
