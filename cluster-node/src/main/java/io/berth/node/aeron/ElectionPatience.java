@@ -85,12 +85,15 @@ public final class ElectionPatience {
         };
     }
 
-    /** Sets the timeouts for the current election state. Called before each duty cycle. */
-    public void onCycle() {
-        final Counter state = consensus.electionStateCounter();
-        if (state != null) {
-            onCycle(state.get());
+    /** Sets the timeouts for the election state and returns it. Called before each duty cycle. */
+    public ElectionState onCycle() {
+        final Counter counter = consensus.electionStateCounter();
+        if (counter == null) {
+            return ElectionState.INIT;
         }
+        final ElectionState state = ElectionState.get(counter);
+        onCycle(state.code());
+        return state;
     }
 
     void onCycle(final long state) {

@@ -3,18 +3,43 @@ package io.berth.node.aeron;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterClock;
 import io.berth.node.FailoverProfile;
 import io.berth.node.FailoverTimings;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PatientClockTest {
     private static final FailoverTimings TIMINGS = FailoverTimings.of(FailoverProfile.DEFAULT);
     private static final long HEARTBEAT_NS = TIMINGS.heartbeatIntervalNs();
 
     private long nowNs = TimeUnit.DAYS.toNanos(1);
-    private final PatientClock clock = new PatientClock(new SetClock(), TIMINGS, () -> {});
+    private ElectionState state = ElectionState.CLOSED;
+    private final PatientClock clock = new PatientClock(new SetClock(), TIMINGS, () -> state);
+
+    @ParameterizedTest
+    @CsvSource({
+        "INIT, CANVASS",
+        "NOMINATE, CANDIDATE_BALLOT",
+        "FOLLOWER_LOG_INIT, FOLLOWER_LOG_AWAIT",
+        "FOLLOWER_CATCHUP_INIT, FOLLOWER_CATCHUP_AWAIT"
+    })
+    void shouldNotCountAPauseAgainstATimeoutThatBeginsAfterIt(
+            final ElectionState begins, final ElectionState waits) {
+        nowNs += 20 * TIMINGS.heartbeatTimeoutNs();
+        clock.time();
+        state = begins;
+        final long beganNs = clock.time();
+        state = waits;
+
+        for (int heartbeats = 1; heartbeats <= 3; heartbeats++) {
+            nowNs += HEARTBEAT_NS;
+            assertEquals(heartbeats * HEARTBEAT_NS, clock.time() - beganNs);
+        }
+    }
 
     @Test
     void shouldTellTheTimeWhileCyclesAreShort() {

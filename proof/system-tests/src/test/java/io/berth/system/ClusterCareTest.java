@@ -41,6 +41,7 @@ class ClusterCareTest {
     @BeforeAll
     static void start() {
         fleet = Fleet.start(WORKERS);
+        Fleet.await(LIMIT, "every node to lead or follow", fleet::doAllLeadOrFollow);
     }
 
     @AfterAll
@@ -113,15 +114,7 @@ class ClusterCareTest {
                                     && worker.isRunning());
 
             fleet.awaitWorkers(WorkerState.ACTIVE, WORKERS);
-            Fleet.await(
-                    LIMIT,
-                    "the node to lead or follow",
-                    () ->
-                            fleet.cluster.views().stream()
-                                    .allMatch(
-                                            view ->
-                                                    view.isLeader()
-                                                            || "FOLLOWER".equals(view.role())));
+            Fleet.await(LIMIT, "the node to lead or follow", fleet::doAllLeadOrFollow);
         }
     }
 

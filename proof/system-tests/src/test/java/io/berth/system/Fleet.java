@@ -228,7 +228,7 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    private boolean doAllLeadOrFollow() {
+    boolean doAllLeadOrFollow() {
         return cluster.views().stream()
                 .allMatch(view -> view.isLeader() || "FOLLOWER".equals(view.role()));
     }

@@ -308,7 +308,7 @@ public final class DrillContext extends Harness {
         }
         check(haveOneState(), "all nodes have the same state", cluster().views());
         for (final NodeView view : cluster().views()) {
-            check(view.running(), "all nodes run at the end", view);
+            check(view.running(), "all nodes run at the end", view + unexpectedExits());
             check(view.internalErrors() == 0, "no node has internal errors", view);
         }
     }

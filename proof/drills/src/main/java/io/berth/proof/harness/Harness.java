@@ -260,7 +260,7 @@ public class Harness implements AutoCloseable {
     }
 
     /** Quotes the logs of nodes that exited, since a temporary cluster's logs are deleted. */
-    private String unexpectedExits() {
+    String unexpectedExits() {
         final StringBuilder text = new StringBuilder();
         for (final LocalProcess node : cluster.nodes()) {
             if (!node.isRunning() && !node.isMeantToBeDown()) {
