@@ -158,13 +158,35 @@ final class Backlogs {
             call.outcome.rejection.copyFrom(line.window.tooLate);
         }
         final long waitedNs = nowNs - call.outcome.startedNs;
-        final long inOrderNs =
-                line.meter.slotNs() * line.backlog() / Math.max(1, line.window.running());
+
         if (line.window.waitsForCpu(nowNs)
                 && (line.overload.isShedding(nowNs)
-                        || inOrderNs > Math.max(waitedNs, ABANDONED_AFTER_NS) / 2)) {
+                        || inOrderNs(line) > Math.max(waitedNs, ABANDONED_AFTER_NS) / 2)) {
             line.overload.onLate(nowNs);
         }
+    }
+
+    /**
+     * Records that a placed call has reached its deadline. If it lost most of its time in the
+     * backlog, the calls behind it would also start too late to finish.
+     */
+    void onTimeout(final long nowNs, final RequestSlot slot) {
+        final Line line = slot.countedIn;
+        final CallOutcome outcome = slot.call.outcome;
+        if (line == null || outcome.placedNs == CallOutcome.NEVER || slot.call.cancelRequested) {
+            return;
+        }
+        final long halfNs = (nowNs - outcome.startedNs) / 2;
+        if (line.window.waitsForCpu(nowNs)
+                && nowNs - outcome.placedNs < halfNs
+                && inOrderNs(line) > halfNs) {
+            line.overload.onLate(nowNs);
+        }
+    }
+
+    /** Returns how long the running slots would need for the backlog. */
+    private static long inOrderNs(final Line line) {
+        return line.meter.slotNs() * line.backlog() / Math.max(1, line.window.running());
     }
 
     /** Rejects a held call that would not be served, and returns whether it did. */

@@ -276,16 +276,19 @@ final class BookingPool {
                 return null;
             }
             slot.isAsking = false;
-            return slot.cover.requestClosed() ? firstHeld(slot.cover) : null;
+            return slot.cover.requestClosed() ? nextHeld(slot.cover) : null;
         }
 
-        /** Returns the first held call that this cover counts, or null if there is none. */
-        Call firstHeld(final RequestCover cover) {
+        /** Returns the held call of this cover that would be served next, or null. */
+        Call nextHeld(final RequestCover cover) {
             if (!cover.hasHeld()) {
                 return null;
             }
-            for (final Call head : first) {
-                for (Call call = head; call != null; call = call.behind) {
+            final boolean isNewestFirst = overload.isOn(calledNs);
+            for (final Call head : isNewestFirst ? last : first) {
+                for (Call call = head;
+                        call != null;
+                        call = isNewestFirst ? call.ahead : call.behind) {
                     if (call.state == Call.State.HELD && coverOf(call) == cover) {
                         return call;
                     }

@@ -169,6 +169,7 @@ final class CallQueue {
                 if (slot.isSpare()) {
                     booked.onUnused(nowNs, slot);
                 } else {
+                    backlogs.onTimeout(nowNs, slot);
                     endHere(nowNs, call, lateReason(nowNs, call));
                 }
             } else if (call != null) {

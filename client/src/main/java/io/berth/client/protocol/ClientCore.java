@@ -60,7 +60,7 @@ final class ClientCore {
 
     private void requestNext(final BookingPool.Line line, final RequestCover cover) {
         if (cover.hasHeld() && cover.lacksRequests()) {
-            calls.move(line.firstHeld(cover), Call.State.QUEUED);
+            calls.move(line.nextHeld(cover), Call.State.QUEUED);
         }
     }
 

@@ -130,9 +130,9 @@ final class RequestSender {
     /** After an immediate placement, capacity is free again: all held calls get own requests. */
     void onRoom(final RequestSlot slot) {
         if (slot.line != null && slot.cover.hasRoom()) {
-            for (Call call = slot.line.firstHeld(slot.cover);
+            for (Call call = slot.line.nextHeld(slot.cover);
                     call != null;
-                    call = slot.line.firstHeld(slot.cover)) {
+                    call = slot.line.nextHeld(slot.cover)) {
                 core.calls.move(call, Call.State.QUEUED);
             }
         }

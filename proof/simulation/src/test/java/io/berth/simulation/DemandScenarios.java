@@ -17,27 +17,34 @@ import java.util.function.Consumer;
 final class DemandScenarios {
     static final Map<String, Consumer<DemandScenarios>> ALL =
             new TreeMap<>(
-                    Map.of(
-                            "a backlog of a computing function",
-                            DemandScenarios::backlog,
-                            "a backlog of a waiting function",
-                            DemandScenarios::waiting,
-                            "an advised function that blocks",
-                            DemandScenarios::blocks,
-                            "advised bookings that begin to compute",
-                            DemandScenarios::surplus,
-                            "a backlog beyond a limit",
-                            DemandScenarios::limit,
-                            "two tenants with backlogs",
-                            DemandScenarios::tenants,
-                            "a deployment with a handover",
-                            DemandScenarios::deployment,
-                            "a handover that nobody ends",
-                            DemandScenarios::forgottenHandover,
-                            "brief calls beside other programs",
-                            DemandScenarios::briefCalls,
-                            "a drain with a handover",
-                            DemandScenarios::drain));
+                    Map.ofEntries(
+                            Map.entry(
+                                    "a backlog of a computing function", DemandScenarios::backlog),
+                            Map.entry("a backlog of a waiting function", DemandScenarios::waiting),
+                            Map.entry("an advised function that blocks", DemandScenarios::blocks),
+                            Map.entry(
+                                    "advised bookings that begin to compute",
+                                    DemandScenarios::surplus),
+                            Map.entry("a backlog beyond a limit", DemandScenarios::limit),
+                            Map.entry("two tenants with backlogs", DemandScenarios::tenants),
+                            Map.entry("a deployment with a handover", DemandScenarios::deployment),
+                            Map.entry(
+                                    "a handover that nobody ends",
+                                    DemandScenarios::forgottenHandover),
+                            Map.entry(
+                                    "brief calls beside other programs",
+                                    DemandScenarios::briefCalls),
+                            Map.entry("a drain with a handover", DemandScenarios::drain),
+                            Map.entry(
+                                    "an overload whose callers time out",
+                                    DemandScenarios::overload),
+                            Map.entry(
+                                    "an overload of calls that may wait",
+                                    DemandScenarios::patientOverload),
+                            Map.entry(
+                                    "an overload of calls with short deadlines",
+                                    scenarios ->
+                                            scenarios.offerTwiceTheCapacity(false, 250 * MS))));
 
     private final Tampering tampering;
     private LoadScene scene;
@@ -136,6 +143,34 @@ final class DemandScenarios {
         final long ran = scene.calls.stream().filter(Scenario::ran).count();
         expect(ran == 6, ran + " calls of a burst pass a limit of 6");
         expect(scene.scenario.said("rejected") == 0, "a backlog fills the log");
+    }
+
+    private void overload() {
+        offerTwiceTheCapacity(false, SECOND);
+        expect(openCalls() < 25, "hopeless calls stay in the backlog: " + openCalls());
+    }
+
+    private void patientOverload() {
+        offerTwiceTheCapacity(true, SECOND);
+        expect(openCalls() > 35, "calls that may wait are rejected early");
+    }
+
+    private void offerTwiceTheCapacity(final boolean mayWait, final long deadlineNs) {
+        begin(1_000);
+        scene.computes(FUNCTION, 20 * MS);
+        scene.deadlineNs = deadlineNs;
+        scene.mayWait = mayWait;
+        for (int i = 0; i < 800; i++) {
+            scene.call(0, FUNCTION);
+            scene.pass(10 * MS);
+        }
+        // The CPU can serve 250 calls in the last five seconds.
+        final long results = scene.calls.stream().skip(300).filter(Scenario::ran).count();
+        expect(results >= 200, "an overload costs throughput: " + results + " results");
+    }
+
+    private long openCalls() {
+        return scene.calls.stream().filter(SimulatedCall::isOpen).count();
     }
 
     private void tenants() {
