@@ -1,13 +1,18 @@
 package io.berth.fuzz;
 
+import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.IngressAdapter;
 import io.berth.cluster.NodeUnderTest;
+import io.berth.demand.DemandBoard;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.LoadVisitor;
+import io.berth.schemas.protocol.DemandDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.wire.KeyFile;
 import io.berth.wire.StructureCheck;
 import java.io.IOException;
@@ -38,6 +43,7 @@ final class Node {
     private final NodeUnderTest node;
     private PlacementStateMachine machine;
     private IngressAdapter ingress;
+    private DemandAdapter demand;
     private long timestampNs = 1_000_000_000_000L;
     private long term = 1;
     private long timerId;
@@ -45,8 +51,13 @@ final class Node {
     Node(final Echo echo) {
         this.echo = echo;
         node = new NodeUnderTest(NO_KEYS, this::onEgress);
-        machine = new PlacementStateMachine(node.output());
+        attach(new PlacementStateMachine(node.output()));
+    }
+
+    private void attach(final PlacementStateMachine next) {
+        machine = next;
         ingress = node.ingress(machine);
+        demand = null;
     }
 
     private static KeyFile noKeys() {
@@ -103,13 +114,36 @@ final class Node {
         timestampNs += MS;
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[message.length + 16]);
         buffer.putBytes(8, message);
-        ingress.onMessage(timestampNs, sessionId, sessionId & 1, buffer, 8, message.length);
+        if (versionOf(sessionId) >= FeatureLevel.DEMAND && isDemand(buffer, message.length)) {
+            machine.nodeMessage(timestampNs, sessionId, DemandDecoder.TEMPLATE_ID);
+            final long before = machine.structuralDigest();
+            demand.onDemand(sessionId, buffer, 8);
+            Findings.check(
+                    machine.structuralDigest() == before, "a report changed the leader's state");
+        } else {
+            ingress.onMessage(timestampNs, sessionId, sessionId & 1, buffer, 8, message.length);
+        }
         settle();
     }
 
-    /** Sessions 1 to 4 read the versions 1, 3, 3 and 2. */
+    /** Creates the board only when it is needed, because its journal slows the fuzzer down. */
+    private boolean isDemand(final DirectBuffer buffer, final int length) {
+        if (new MessageHeaderDecoder().wrap(buffer, 8).templateId() != DemandDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        if (demand == null) {
+            demand =
+                    new DemandAdapter(
+                            machine.keepJournal().showDemand(DemandBoard::new),
+                            node,
+                            (session, function) -> true);
+        }
+        return demand.accepts(buffer, 8, length, FeatureLevel.NEWEST);
+    }
+
+    /** Sessions 1 to 4 read the versions 1, 4, 3 and 2. */
     private static int versionOf(final long sessionId) {
-        return sessionId == 1 ? 1 : sessionId == 4 ? 2 : 3;
+        return sessionId == 1 ? 1 : sessionId == 2 ? 4 : sessionId == 4 ? 2 : 3;
     }
 
     void closeSession(final long sessionId) {
@@ -175,8 +209,7 @@ final class Node {
                 machine.structuralDigest() == copy.structuralDigest()
                         && machine.rollingDigest() == copy.rollingDigest(),
                 "the state changed on its way through a snapshot");
-        machine = copy;
-        ingress = node.ingress(machine);
+        attach(copy);
     }
 
     /** Everything recounted: held slots, queues, sums, lists, deadlines, and the tables' bounds. */

@@ -122,6 +122,24 @@ final class Seeds {
         return started(invoked(met()));
     }
 
+    static Conversation advised() {
+        return loaded(placed())
+                .message(
+                        CLIENT,
+                        "Demand",
+                        Conversation.NEWEST,
+                        "backlog",
+                        3,
+                        "running",
+                        1,
+                        "callsPerSecond",
+                        1_000,
+                        "meanRunUs",
+                        1_000,
+                        "transitUs",
+                        0);
+    }
+
     /** The worker has little CPU, the function computes, and a second call comes. */
     static Conversation loaded(final Conversation placed) {
         return placed.message(
@@ -177,6 +195,16 @@ final class Seeds {
         seeds.add(all.input());
         seeds.add(events(loaded(placed()), 4).step(RELOAD, SILENCE).input());
         seeds.add(loaded(placed().inFormerVersion()).step(RELOAD).input());
+        seeds.add(advised().input());
+        seeds.add(
+                advised()
+                        .message(OPERATOR, "Handover", Conversation.PLAIN, "step", 0)
+                        .message(OPERATOR, "DrainWorker", Conversation.PLAIN)
+                        .message(OPERATOR, "Handover", Conversation.PLAIN, "step", 1)
+                        .step(RELOAD)
+                        .message(CLIENT, "Demand", Conversation.NEWEST)
+                        .message(OPERATOR, "Handover", Conversation.PLAIN, "step", 2)
+                        .input());
         final Conversation provisioned =
                 met().message(
                                 OPERATOR,

@@ -34,6 +34,12 @@ class SeedsTest {
     }
 
     @Test
+    void shouldReceiveAdviceForAReportOfDemand() {
+        assertTrue(NodeTarget.play(Seeds.advised().input()).echo.knows("slots"));
+        assertFalse(NodeTarget.play(Seeds.loaded(Seeds.placed()).input()).echo.knows("slots"));
+    }
+
+    @Test
     void shouldSendAPayloadFromAClient() {
         Seeds.client().forEach(seed -> assertTrue(ClientTarget.play(seed)));
     }
