@@ -895,7 +895,7 @@
     <field name="sandboxes" id="2" type="uint16" description="for PREPARE, how many sandboxes the function should have"/>
     <field name="step" id="3" type="HandoverStep" description="what to do"/>
     <data name="tenant" id="4" type="varString" description="name of the tenant"/>
-    <data name="name" id="5" type="varString" description="name of the function or version"/>
+    <data name="name" id="5" type="varString" description="name of the function or version, or of an alias for its rollback"/>
   </sbe:message>
   <sbe:message name="SetPerSandbox" id="280" sinceVersion="2" description="Sets how many calls a sandbox of a function takes at once; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>

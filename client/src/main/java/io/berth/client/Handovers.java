@@ -62,17 +62,7 @@ public final class Handovers {
         if (current == null || current.route().equals(route)) {
             return;
         }
-        final int sandboxes =
-                versionsOf(current.route())
-                        .map(
-                                version ->
-                                        needed(
-                                                session.ask(
-                                                        admin ->
-                                                                admin.describeFunction(
-                                                                        read.tenant(),
-                                                                        read.nameOf(version)))))
-                        .sum();
+        final int sandboxes = needed(read, current.route());
         prepare(
                 supported(
                         versionsOf(route)
@@ -82,6 +72,20 @@ public final class Handovers {
                                                         read.tenant(),
                                                         read.nameOf(version),
                                                         route.share(version, sandboxes)))));
+    }
+
+    /** Starts sandboxes for the version to which an alias would roll back. */
+    public void beforeRollback(final FunctionVersions read, final Qualifier alias) {
+        final String name = read.name() + ':' + alias.name();
+        prepare(supported(Stream.of(new Target(read.tenant(), name, needed(read, alias.route())))));
+    }
+
+    private int needed(final FunctionVersions read, final Route route) {
+        return versionsOf(route)
+                .mapToObj(read::nameOf)
+                .map(name -> session.ask(admin -> admin.describeFunction(read.tenant(), name)))
+                .mapToInt(Handovers::needed)
+                .sum();
     }
 
     private static IntStream versionsOf(final Route route) {

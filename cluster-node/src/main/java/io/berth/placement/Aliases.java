@@ -86,6 +86,14 @@ public final class Aliases {
         return former.equals(route(alias)) ? Route.to(NONE) : former;
     }
 
+    /** Returns the version to which the alias would roll back, or -1. */
+    int rollbackTarget(final int alias) {
+        final Route former = former(alias);
+        return mayTake(alias, former)
+                ? index.find(aliases.get(alias, AliasTable.FUNCTION), former.version())
+                : NONE;
+    }
+
     public Qualifier describe(final int alias) {
         return new Qualifier(
                 aliases.get(alias, AliasTable.NAME),

@@ -33,7 +33,11 @@ public final class HandoverRules {
 
     /** Takes a step, and responds with the number of sandboxes that are not ready yet. */
     public void apply(final OperatorRequests.Handover request) {
-        final int function = core.functionService.find(request.tenant(), request.name());
+        final int alias = core.aliases.find(request.tenant(), request.name());
+        final int function =
+                alias == NONE
+                        ? core.functionService.find(request.tenant(), request.name())
+                        : core.aliases.rollbackTarget(alias);
         RejectReason reason =
                 state.level.isAtLeast(FeatureLevel.DEMAND)
                         ? core.operators.reasonOf(function)

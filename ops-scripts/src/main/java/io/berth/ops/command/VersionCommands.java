@@ -304,6 +304,7 @@ final class VersionCommands {
             if (!what.isAlias()) {
                 redeploy(cell, read, to == null ? what : find(read, to.toString()));
             } else if (to == null) {
+                cell.handovers().beforeRollback(read, what);
                 cell.changeVersions("roll back " + what.name(), it -> it.rollBack(read, what));
             } else {
                 point(cell, read, what.name(), Route.to(to));

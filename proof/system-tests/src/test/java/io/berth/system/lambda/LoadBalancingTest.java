@@ -132,36 +132,63 @@ class LoadBalancingTest {
 
     @Test
     void shouldStartAVersionBeforeABusyAliasMovesToIt() {
-        deploy("aliased");
-        lambda.publishVersion(request -> request.functionName("aliased"));
-        lambda.updateFunctionConfiguration(request -> request.functionName("aliased").timeout(59));
-        lambda.publishVersion(request -> request.functionName("aliased"));
-        lambda.createAlias(
-                request -> request.functionName("aliased").name("live").functionVersion("1"));
-        final AtomicBoolean isOver = new AtomicBoolean();
-        final CompletableFuture<Void> load = callUntil(isOver, "aliased:live");
-        try {
-            cell.await(
-                    "bookings",
-                    () ->
-                            cell.operator()
-                                            .describeFunction("default", "aliased:1")
-                                            .bookings()
-                                            .running()
-                                    > 0);
-            lambda.updateAlias(
-                    request -> request.functionName("aliased").name("live").functionVersion("2"));
+        createAliasOfTwoVersions("aliased");
+        assertStartsBeforeTheMove(
+                "aliased",
+                1,
+                2,
+                () ->
+                        lambda.updateAlias(
+                                request ->
+                                        request.functionName("aliased")
+                                                .name("live")
+                                                .functionVersion("2")));
+        assertTrue(
+                Said.run("explain aliased:live --dir", cell.cluster().directory().toString())
+                        .toString()
+                        .contains("name the version"));
+    }
 
-            final FunctionInfo next = cell.operator().describeFunction("default", "aliased:2");
+    @Test
+    void shouldStartAVersionBeforeABusyAliasRollsBackToIt() {
+        createAliasOfTwoVersions("reverted");
+        lambda.updateAlias(
+                request -> request.functionName("reverted").name("live").functionVersion("2"));
+        final String directory = cell.cluster().directory().toString();
+        assertStartsBeforeTheMove(
+                "reverted",
+                2,
+                1,
+                () -> {
+                    final Said said = Said.run("functions rollback reverted live --dir", directory);
+                    assertEquals(0, said.code(), said::toString);
+                });
+    }
+
+    private static void createAliasOfTwoVersions(final String name) {
+        deploy(name);
+        lambda.publishVersion(request -> request.functionName(name));
+        lambda.updateFunctionConfiguration(request -> request.functionName(name).timeout(59));
+        lambda.publishVersion(request -> request.functionName(name));
+        lambda.createAlias(request -> request.functionName(name).name("live").functionVersion("1"));
+    }
+
+    private static void assertStartsBeforeTheMove(
+            final String name, final int from, final int to, final Runnable move) {
+        final IntFunction<FunctionInfo> version =
+                number -> cell.operator().describeFunction("default", name + ':' + number);
+        final AtomicBoolean isOver = new AtomicBoolean();
+        final CompletableFuture<Void> load = callUntil(isOver, name + ":live");
+        try {
+            cell.await("bookings", () -> version.apply(from).bookings().running() > 0);
+            move.run();
+
+            final FunctionInfo next = version.apply(to);
             assertTrue(next.idle() + next.busy() > 0, "the version has no ready sandbox");
         } finally {
             isOver.set(true);
         }
         load.join();
-        assertTrue(
-                Said.run("explain aliased:live --dir", cell.cluster().directory().toString())
-                        .toString()
-                        .contains("name the version"));
     }
 
     private static CompletableFuture<Void> callUntil(
