@@ -28,6 +28,11 @@ final class RuntimeSession implements Extensions.Host {
     /** Idle time before freezing, so that calls in quick succession don't pay for a thaw. */
     private static final long FREEZE_AFTER_NS = 1_000 * MS;
 
+    /** A thaw would delay many calls of a busy function, so each run postpones the freeze. */
+    private static final long FREEZE_DELAY_PER_RUN_NS = 4 * MS;
+
+    private static final long MAX_FREEZE_DELAY_NS = 4_000 * MS;
+
     /** How much longer a sandbox stays unfrozen while its telemetry is not delivered. */
     private static final long TELEMETRY_GRACE_NS = 2_000 * MS;
 
@@ -68,6 +73,7 @@ final class RuntimeSession implements Extensions.Host {
     private final StartReport start;
     private final List<RuntimeConnection> connections = new ArrayList<>();
     private State state = State.LAUNCHING;
+    private long freezeDelayNs;
     private Guest guest;
     private Function<GuestEnd, CompletableFuture<String>> hostFault;
     private GuestOutput output;
@@ -296,12 +302,14 @@ final class RuntimeSession implements Extensions.Host {
                 telemetry == null || idleNs > FREEZE_AFTER_NS / 2 && telemetry.flush();
         return idleNs
                 > FREEZE_AFTER_NS
+                        + freezeDelayNs
                         + (runs.isRuntimeWaiting() ? 0 : spec.timeoutNs())
                         + (isDelivered ? 0 : TELEMETRY_GRACE_NS);
     }
 
     private void setFrozen(final boolean isFrozen) {
         state = isFrozen ? State.FROZEN : State.READY;
+        freezeDelayNs = 0;
         shared.freezer().execute(isFrozen ? guest::freeze : guest::thaw);
         if (telemetry != null) {
             telemetry.setPaused(isFrozen);
@@ -322,6 +330,7 @@ final class RuntimeSession implements Extensions.Host {
         if (state != State.GONE) { // otherwise the notice of the exit also fails this run
             thaw();
             runs.add(run);
+            freezeDelayNs = Math.min(MAX_FREEZE_DELAY_NS, freezeDelayNs + FREEZE_DELAY_PER_RUN_NS);
         }
     }
 

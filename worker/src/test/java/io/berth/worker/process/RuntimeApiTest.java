@@ -80,6 +80,32 @@ class RuntimeApiTest extends PlayedSandbox {
     }
 
     @Test
+    void shouldFreezeABusySandboxAfterFiveSecondsAndAQuietOneAfterOne() {
+        deliver();
+        for (int i = 0; i < 2_000; i++) {
+            respondAndWait();
+            box.call(0, "again", TAIL);
+            assertHas(read(runtime), "again");
+        }
+        respondAndWait();
+        pass(4_500);
+        assertFalse(isFrozen);
+        pass(1_000);
+        assertTrue(isFrozen);
+
+        box.call(0, "last", TAIL);
+        assertHas(read(runtime), "last");
+        respondAndWait();
+        pass(1_500);
+        assertTrue(isFrozen);
+    }
+
+    private void respondAndWait() {
+        ask(runtime, post(RESPONSE, "", "1"));
+        ask(runtime, NEXT);
+    }
+
+    @Test
     void shouldLeaveFreezingAndThawingToAnotherThread() {
         final Queue<Runnable> tasks = new ArrayDeque<>();
         freezer = tasks::add;
