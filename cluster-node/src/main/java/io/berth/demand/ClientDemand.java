@@ -24,6 +24,9 @@ final class ClientDemand {
     long transitNs;
     long stalledNs;
 
+    /** When the client first reported a result. */
+    long firstResultNs;
+
     /** The extremes of recent reports. A single report may cover only one or two runs. */
     long recentShortestRunNs;
 
@@ -46,6 +49,9 @@ final class ClientDemand {
         running = Math.min(MAX_CALLS, report.running());
         backlog = Math.min(MAX_CALLS, report.backlog());
         backlogWithoutMayWait = Math.min(backlog, report.backlogWithoutMayWait());
+        if (meanRunNs == 0) {
+            firstResultNs = nowNs;
+        }
         meanRunNs = report.meanRunUs() * NS_PER_US;
         shortestRunNs = report.shortestRunUs() * NS_PER_US;
         transitNs = report.transitUs() * NS_PER_US;

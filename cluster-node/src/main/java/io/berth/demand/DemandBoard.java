@@ -8,6 +8,7 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.view.DemandView;
 import io.berth.placement.view.FunctionDemand;
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -65,6 +66,7 @@ public final class DemandBoard implements DemandView {
         int held;
 
         long backlogSinceNs;
+        boolean hadBacklog;
         boolean isUnserved;
 
         Entry(final long functionId, final int tenant) {
@@ -120,7 +122,10 @@ public final class DemandBoard implements DemandView {
                 .causeAllowed(core.waitReason.allowedOf(function, cause));
     }
 
-    /** Returns false if calls cannot share slots, or if the state machine should reject them. */
+    /**
+     * Returns false if the owner has turned bookings off, or if the state machine should reject
+     * them.
+     */
     private boolean isSized(final int function, final Entry entry) {
         final int maxQueued =
                 Math.min(
@@ -128,7 +133,7 @@ public final class DemandBoard implements DemandView {
                         state.tenants.get(entry.tenant, TenantTable.MAX_QUEUED));
         final double backlog = entry.sum(client -> client.backlog);
         return functions.get(function, FunctionTable.DELETED) == 0
-                && core.bookings.areAllowed(function)
+                && core.bookings.mode(function) != BookingMode.OFF
                 && !core.limits.isDisabled(function)
                 && (functions.get(function, FunctionTable.FAILED_STARTS) == 0
                         || functions.get(function, FunctionTable.BOOKED) > 0)
@@ -187,9 +192,10 @@ public final class DemandBoard implements DemandView {
             final double cores) {
         final boolean gainsLittle = SlotRule.gainsLittle(client, cost);
         final int starting = functions.get(function, FunctionTable.KEPT_STARTING);
-        if (starting > 0 || entry.backlogSinceNs == 0 || entry.sum(one -> one.backlog) == 0) {
+        if (starting > 0 || !entry.hadBacklog) {
             entry.backlogSinceNs = state.nowNs();
         }
+        entry.hadBacklog = entry.sum(one -> one.backlog) > 0;
         final int perSandbox = functions.perSandbox(function);
         final int kept = functions.get(function, FunctionTable.KEPT);
         final int ready = (kept - starting) * perSandbox;
@@ -200,6 +206,9 @@ public final class DemandBoard implements DemandView {
                 Math.max(
                         functions.get(function, FunctionTable.IN_FLIGHT),
                         Math.max(1, kept) * perSandbox);
+        if (!entry.cost.isKnown() && SlotRule.awaitsSecondCalls(client)) {
+            return Math.max(paid, cores);
+        }
         if (gainsLittle
                 && SlotRule.suffice(
                         ready,

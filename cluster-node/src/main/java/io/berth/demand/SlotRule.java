@@ -32,6 +32,9 @@ final class SlotRule {
     /** A first call loads code, and so takes longer to count as blocked. */
     private static final long FIRST_CALL_NS = 200_000_000L;
 
+    /** The second call of a brief function ends within this time after its first. */
+    private static final long SECOND_CALL_NS = 8_000_000L;
+
     private static final double FEW_SLOTS = 4;
     private static final double SLOW_GROWTH = 0.25;
 
@@ -85,8 +88,10 @@ final class SlotRule {
 
     /** Whether calls spend their time in Berth itself, so that a start only takes CPU from them. */
     static boolean gainsLittle(final ClientDemand client, final CallCost cost) {
-        return client.meanRunNs > 0
-                && client.recentShortestRunNs <= BRIEF_CALL_NS + 2 * client.transitNs
+        if (client.meanRunNs == 0) {
+            return cost.isKnown() && cost.runNs() < BRIEF_CALL_NS;
+        }
+        return client.recentShortestRunNs <= BRIEF_CALL_NS + 2 * client.transitNs
                 && cost.runNs() <= BLOCKED_AFTER_RUNS * (BRIEF_CALL_NS + client.transitNs);
     }
 
@@ -99,6 +104,11 @@ final class SlotRule {
                 client.meanRunNs == 0 ? client.stalledNs - FIRST_CALL_NS : client.shortestRunNs;
         return Math.min(seenNs, cost.runNs())
                 > BLOCKED_AFTER_RUNS * (cost.cpuNs() + client.transitNs + BRIEF_CALL_NS);
+    }
+
+    /** Whether only first calls have ended, which load code, and better figures are imminent. */
+    static boolean awaitsSecondCalls(final ClientDemand client) {
+        return client.meanRunNs > 0 && client.reportedNs - client.firstResultNs < SECOND_CALL_NS;
     }
 
     /** Returns the slots that a function may have before its next starts have finished. */

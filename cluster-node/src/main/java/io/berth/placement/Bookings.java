@@ -68,7 +68,7 @@ public final class Bookings {
         return open.areGranted() && invocations.get(invocation, InvocationTable.BOOKING) != 0;
     }
 
-    BookingMode mode(final int function) {
+    public BookingMode mode(final int function) {
         return BookingMode.get(
                 (short)
                         state.functions.get(

@@ -1,6 +1,8 @@
 package io.berth.demand;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.DemandEncoder;
@@ -83,5 +85,13 @@ class SlotRuleTest {
     void shouldStartNothingForAShortBacklogOfMostlyUnusedSlots(
             final int ready, final double occupied, final long backlogMs, final boolean isEnough) {
         assertEquals(isEnough, SlotRule.suffice(ready, occupied, backlogMs * MS));
+    }
+
+    @Test
+    void shouldTrustTheWorkersOnABriefFunctionIfAClientHasNoResultYet() {
+        report(0, 0, 0);
+        assertTrue(SlotRule.gainsLittle(client, new CallCost(MS / 5, MS / 5)));
+        assertFalse(SlotRule.gainsLittle(client, INFLATED));
+        assertFalse(SlotRule.gainsLittle(client, CallCost.UNKNOWN));
     }
 }

@@ -54,7 +54,9 @@ final class DemandReports {
     void onResult(final long nowNs, final RequestSlot slot, final long durationNs) {
         if (slot.countedIn != null) {
             if (!slot.countedIn.meter.hasResults() && slot.countedIn.hasHeld()) {
-                schedule(slot.countedIn, nowNs); // The first result ends the leader's guesswork.
+                // The first results end the leader's guesswork.
+                schedule(slot.countedIn, nowNs);
+                slot.countedIn.reportIntervalNs = PAUSE_NS / 2;
             }
             slot.countedIn.meter.onResult(nowNs, slot.runSentNs, durationNs);
             if (slot.booked) {

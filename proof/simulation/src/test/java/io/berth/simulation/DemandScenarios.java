@@ -7,7 +7,11 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 import io.berth.placement.message.OperatorRequests;
+import io.berth.placement.message.VersionMessages.ChangeFunction;
+import io.berth.placement.message.VersionMessages.Guard;
+import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.HandoverStep;
+import io.berth.wire.Route;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +24,15 @@ final class DemandScenarios {
                     Map.ofEntries(
                             Map.entry(
                                     "a backlog of a computing function", DemandScenarios::backlog),
+                            Map.entry(
+                                    "a backlog without bookings",
+                                    DemandScenarios::backlogWithoutBookings),
+                            Map.entry(
+                                    "slow first calls of a brief function",
+                                    DemandScenarios::slowFirstCalls),
+                            Map.entry(
+                                    "a handover for an alias's rollback",
+                                    DemandScenarios::aliasRollback),
                             Map.entry("a backlog of a waiting function", DemandScenarios::waiting),
                             Map.entry("an advised function that blocks", DemandScenarios::blocks),
                             Map.entry(
@@ -82,6 +95,30 @@ final class DemandScenarios {
                 scene.scenario.logged("invoke") + scene.scenario.logged("nodeMessage") < 40,
                 "a backlog fills the log");
         scene.expectAllRan();
+    }
+
+    private void backlogWithoutBookings() {
+        begin(1_000);
+        scene.setTimeout(61 * SECOND);
+        scene.computes(FUNCTION, 10 * MS);
+        scene.keepBusy(0, FUNCTION, 30, 2 * SECOND);
+        final long open = scene.scenario.logged("invoke") - (scene.calls.size() - openCalls());
+        expect(open <= 8, "a backlog fills the log with " + open + " requests");
+        expect(scene.sandboxes() <= 8, "a backlog starts " + scene.sandboxes() + " sandboxes");
+        scene.expectAllRan();
+    }
+
+    private void slowFirstCalls() {
+        begin(2_000);
+        scene.worker(0).meter().mode = SimulatedMeter.Mode.STOPPED;
+        scene.computes(FUNCTION, 65 * MS);
+        scene.keepBusy(0, FUNCTION, 40, 0);
+        scene.busyWorker();
+        scene.pass(30 * MS);
+        scene.computes(FUNCTION, MS / 5);
+        scene.pass(200 * MS);
+        scene.expectAllRan();
+        expect(scene.sandboxes() <= 4, "a backlog starts " + scene.sandboxes() + " sandboxes");
     }
 
     private void waiting() {
@@ -203,6 +240,46 @@ final class DemandScenarios {
         finishHandover(former);
         scene.world.operator.say(
                 (session, id) -> new OperatorRequests.UndrainWorker(session, id, worker));
+    }
+
+    private void aliasRollback() {
+        begin(1_000);
+        scene.keepBusy(0, FUNCTION, 1, 100 * MS);
+        scene.stopCalling();
+        final long functionId =
+                scene.world.checker.state().sandboxes().values().iterator().next().functionId();
+        int revision = 2;
+        for (int version = 1; version <= 2; version++) {
+            change(functionId, revision++, FunctionAction.PUBLISH, 0, "");
+            change(functionId, revision++, FunctionAction.SET_ALIAS, version, "live");
+            scene.setTimeout(version * SECOND);
+            revision++;
+        }
+        scene.world.operator.handOver(FUNCTION + ":live", HandoverStep.PREPARE, 1);
+        scene.pass(500 * MS);
+        final long starts = scene.scenario.said("startSandbox");
+        scene.call(0, FUNCTION + ":1");
+        scene.expectAllRan();
+        expect(scene.scenario.said("startSandbox") == starts, "a call waits for a start");
+    }
+
+    private void change(
+            final long functionId,
+            final int revision,
+            final FunctionAction action,
+            final int version,
+            final String alias) {
+        scene.world.operator.say(
+                (session, id) ->
+                        new ChangeFunction(
+                                action,
+                                Route.to(version),
+                                0,
+                                World.tenantOf(FUNCTION),
+                                FUNCTION,
+                                alias,
+                                new Guard(session, id, functionId, revision, "")));
+        scene.pass(100 * MS);
     }
 
     private void forgottenHandover() {

@@ -102,6 +102,14 @@ final class LoadScene {
         computes(name, 40 * MS);
     }
 
+    void setTimeout(final long timeoutNs) {
+        world.operator.createFunction(
+                Workload.as(
+                        SandboxKind.PROCESS,
+                        Scenario.settings(FunctionSettings.NONE_RESERVED, timeoutNs)));
+        pass(100 * MS);
+    }
+
     void computes(final String name, final long runNs) {
         world.habits.set(name, new Habit(1_000, runNs));
     }
