@@ -200,6 +200,11 @@ public final class BerthClient implements AutoCloseable {
         return ready && settled;
     }
 
+    /** Returns the number of calls so far, which may be slightly out of date. */
+    public long submittedCalls() {
+        return client.counters().calls();
+    }
+
     /** Whether the client was closed, or has failed and reported that to the error handler. */
     public boolean isClosed() {
         return closing;

@@ -122,9 +122,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         }
         warmUp =
                 CallWarmUp.start(
-                        settings.warmUpCalls(),
+                        settings.warmUp(),
                         () -> new FrontCallPath(settings.calls(), settings.accessKeys() != null),
-                        server::responses,
+                        cell.calls()::submittedCalls,
                         log);
     }
 
@@ -266,7 +266,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             return "the cluster does not respond: it is unreachable, has no leader, or does not"
                     + " know this front end's key";
         }
-        return warmUp.firstCalls().isDone() ? null : "it is warming up";
+        return warmUp.ready().isDone() ? null : "it is warming up";
     }
 
     @Override

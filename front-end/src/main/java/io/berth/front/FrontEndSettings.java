@@ -2,7 +2,7 @@ package io.berth.front;
 
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientSettings;
-import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
@@ -53,7 +53,7 @@ public record FrontEndSettings(
         TraceSettings tracing,
         Hosts hosts,
         Path tlsDirectory,
-        int warmUpCalls) {
+        WarmUpSettings warmUp) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
@@ -123,7 +123,7 @@ public record FrontEndSettings(
                         TraceSettings.read(properties),
                         hosts(properties),
                         tlsDirectory,
-                        CallWarmUp.readCalls(properties));
+                        WarmUpSettings.read(properties, Duration.ofSeconds(15)));
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
         if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {

@@ -137,12 +137,12 @@ public final class BerthWorker {
             try (WorkerControl control = control(context, agent, logs, processes, metering, log);
                     CallWarmUp warmUp =
                             CallWarmUp.start(
-                                    context.warmUpCalls(),
+                                    context.warmUp(),
                                     WorkerCallPath::new,
                                     agent.counters()::begun,
                                     log)) {
                 processes.awaitTestSandbox();
-                warmUp.firstCalls().join();
+                warmUp.ready().join();
                 exitCode =
                         work(
                                 driver.cycle(),

@@ -1,6 +1,6 @@
 package io.berth.worker;
 
-import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
@@ -19,6 +19,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public record WorkerContext(
         Path functionLogDir,
         ProcessSettings processes,
         LoadSettings load,
-        int warmUpCalls) {
+        WarmUpSettings warmUp) {
     private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
@@ -138,7 +139,8 @@ public record WorkerContext(
                         logDir,
                         processes,
                         LoadSettings.read(properties),
-                        CallWarmUp.readCalls(properties));
+                        // A waiting worker serves nothing, which would prolong an outage.
+                        WarmUpSettings.read(properties, Duration.ZERO));
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
         try {
@@ -311,7 +313,22 @@ public record WorkerContext(
             final String ingress,
             final KeyFile keys) {
         return new WorkerContext(
-                settings, endpoint, ingress, null, null, keys, null, 0, false, 0, 1, null, null,
-                null, null, null, 0);
+                settings,
+                endpoint,
+                ingress,
+                null,
+                null,
+                keys,
+                null,
+                0,
+                false,
+                0,
+                1,
+                null,
+                null,
+                null,
+                null,
+                null,
+                WarmUpSettings.OFF);
     }
 }

@@ -1,7 +1,6 @@
 package io.berth.client.warmup;
 
 import io.berth.config.BackgroundThread;
-import io.berth.config.ProcessProperties;
 import io.berth.transport.DriverDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,18 +13,13 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Makes the JVM compile the path of a call before traffic needs it. The first calls run at once,
- * and the others on idle CPU. A failure only ends the warm-up.
+ * Makes the JVM compile the path of a call before traffic needs it. Calls run at once until the
+ * process is ready, and then on idle CPU. A failure only ends the warm-up.
  */
 public final class CallWarmUp implements AutoCloseable {
-    public static final String KEY = "berth.warm.up.calls";
-    public static final String VARIABLE = "BERTH_WARM_UP_CALLS";
 
     /** After these calls, the classes are loaded and the code is no longer interpreted. */
     static final int FIRST_CALLS = 400;
-
-    /** After these calls, the optimising compiler has taken the code. */
-    private static final int DEFAULT_CALLS = 20_000;
 
     private static final long FIRST_LIMIT_MS = 5_000;
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(5);
@@ -40,12 +34,10 @@ public final class CallWarmUp implements AutoCloseable {
     /** With fewer cores, as under a CPU quota, the warm-up would delay real calls. */
     private static final boolean HAS_SPARE_CORES = Runtime.getRuntime().availableProcessors() > 2;
 
-    private final CompletableFuture<Void> firstCalls =
-            new CompletableFuture<Void>()
-                    .completeOnTimeout(null, FIRST_LIMIT_MS, TimeUnit.MILLISECONDS);
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final BackgroundThread thread =
             new BackgroundThread("berth-warm-up", CLOSE_LIMIT_MS, this::run);
-    private final int calls;
+    private final WarmUpSettings settings;
     private final Callable<CallPath> opener;
     private final LongSupplier realCalls;
     private final BooleanSupplier wasIdle;
@@ -62,38 +54,38 @@ public final class CallWarmUp implements AutoCloseable {
     }
 
     CallWarmUp(
-            final int calls,
+            final WarmUpSettings settings,
             final Callable<CallPath> opener,
             final LongSupplier realCalls,
             final BooleanSupplier wasIdle,
             final Consumer<String> log) {
-        this.calls = calls;
+        this.settings = settings;
         this.opener = opener;
         this.realCalls = realCalls;
         this.wasIdle = wasIdle;
         this.log = log;
-        if (calls == 0) {
-            firstCalls.complete(null);
+        if (settings.calls() == 0) {
+            ready.complete(null);
         } else {
+            ready.completeOnTimeout(
+                    null,
+                    Math.max(FIRST_LIMIT_MS, settings.waitFor().toMillis()),
+                    TimeUnit.MILLISECONDS);
             thread.start();
         }
     }
 
-    public static int readCalls(final ProcessProperties properties) {
-        return properties.number(KEY, DEFAULT_CALLS, 0, 1_000_000);
-    }
-
     /**
-     * Starts the warm-up on a thread of its own, unless {@code calls} is 0. Real calls count
-     * towards that number.
+     * Starts the warm-up on a thread of its own, unless it is turned off. Real calls count towards
+     * its calls.
      */
     public static CallWarmUp start(
-            final int calls,
+            final WarmUpSettings settings,
             final Callable<CallPath> opener,
             final LongSupplier realCalls,
             final Consumer<String> log) {
         return new CallWarmUp(
-                calls,
+                settings,
                 () -> {
                     if (DriverDirectory.sharedMemory().toFile().getUsableSpace()
                             < MIN_SHARED_MEMORY) {
@@ -110,9 +102,9 @@ public final class CallWarmUp implements AutoCloseable {
                 log);
     }
 
-    /** Completes when the process may take traffic, which is after 5 s at the latest. */
-    public CompletableFuture<Void> firstCalls() {
-        return firstCalls;
+    /** Completes when the process may take traffic, at the latest after 5 s or the wait. */
+    public CompletableFuture<Void> ready() {
+        return ready;
     }
 
     private void run() {
@@ -120,18 +112,18 @@ public final class CallWarmUp implements AutoCloseable {
 
         String failure = "";
         try (CallPath path = opener.call()) {
-            while (!isWarm()
-                    && !thread.isStopped()
-                    && (!firstCalls.isDone() || awaitIdleCpu(startNs))) {
+            while (!isWarm() && !thread.isStopped() && (!ready.isDone() || awaitIdleCpu(startNs))) {
                 done += path.callFor(SLICE_NS);
-                if (done >= FIRST_CALLS) {
-                    firstCalls.complete(null);
+                if (done >= FIRST_CALLS
+                        && (realCalls.getAsLong() > 0
+                                || System.nanoTime() - startNs >= settings.waitFor().toNanos())) {
+                    ready.complete(null);
                 }
             }
         } catch (final Exception problem) {
             failure = ": " + Objects.toString(problem.getMessage(), problem.toString());
         } finally {
-            firstCalls.complete(null);
+            ready.complete(null);
         }
         if (!thread.isStopped()) {
             log.accept(
@@ -143,7 +135,7 @@ public final class CallWarmUp implements AutoCloseable {
     }
 
     private boolean isWarm() {
-        return done + realCalls.getAsLong() >= calls;
+        return done + realCalls.getAsLong() >= settings.calls();
     }
 
     private boolean awaitIdleCpu(final long startNs) {

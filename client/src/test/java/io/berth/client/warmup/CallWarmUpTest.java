@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,8 +29,12 @@ class CallWarmUpTest implements CallWarmUp.CallPath {
     private volatile boolean isClosed;
 
     private CallWarmUp start(final int wanted) {
+        return start(wanted, Duration.ZERO);
+    }
+
+    private CallWarmUp start(final int wanted, final Duration wait) {
         return new CallWarmUp(
-                wanted,
+                new WarmUpSettings(wanted, wait),
                 () -> this,
                 realCalls::get,
                 () -> {
@@ -57,7 +62,7 @@ class CallWarmUpTest implements CallWarmUp.CallPath {
     void shouldMakeOnlyTheFirstCallsUntilTheHostIsIdle() throws Exception {
         try (CallWarmUp warmUp = start(600)) {
             checks.acquire(3);
-            assertTrue(warmUp.firstCalls().isDone());
+            assertTrue(warmUp.ready().isDone());
             assertEquals(CallWarmUp.FIRST_CALLS, calls.get());
 
             isIdle = true;
@@ -67,9 +72,26 @@ class CallWarmUpTest implements CallWarmUp.CallPath {
     }
 
     @Test
+    void shouldMakeAllCallsBeforeItIsReadyIfItMayWait() throws Exception {
+        try (CallWarmUp warmUp = start(1_000, WarmUpSettings.MAX_WAIT)) {
+            warmUp.ready().get();
+            assertEquals(1_000, calls.get());
+        }
+    }
+
+    @Test
+    void shouldStopWaitingWhenARealCallArrives() throws Exception {
+        realCalls.set(1);
+        try (CallWarmUp warmUp = start(1_000, WarmUpSettings.MAX_WAIT)) {
+            warmUp.ready().get();
+            assertEquals(CallWarmUp.FIRST_CALLS, calls.get());
+        }
+    }
+
+    @Test
     void shouldEndWhenRealCallsHaveDoneItsWork() throws Exception {
         try (CallWarmUp warmUp = start(1_000)) {
-            warmUp.firstCalls().get();
+            warmUp.ready().get();
             realCalls.set(600);
 
             assertEquals("warmed up with 400 internal calls", logged.get());
@@ -81,7 +103,7 @@ class CallWarmUpTest implements CallWarmUp.CallPath {
         fails = true;
         try (CallWarmUp warmUp = start(1_000)) {
             assertEquals("the warm-up ended early after 0 internal calls: injected", logged.get());
-            assertTrue(warmUp.firstCalls().isDone());
+            assertTrue(warmUp.ready().isDone());
             assertTrue(isClosed);
         }
     }
@@ -89,7 +111,7 @@ class CallWarmUpTest implements CallWarmUp.CallPath {
     @Test
     void shouldOpenNothingIfItIsTurnedOff() {
         try (CallWarmUp warmUp = start(0)) {
-            assertTrue(warmUp.firstCalls().isDone());
+            assertTrue(warmUp.ready().isDone());
         }
         assertFalse(isClosed);
     }

@@ -119,11 +119,6 @@ public final class HttpServer implements AutoCloseable {
         threads.forEach(loop -> consumer.accept((EventLoop) loop));
     }
 
-    /** Returns the number of requests that have had a response. */
-    public long responses() {
-        return traffic.answers();
-    }
-
     private void accept(final Channel channel) {
         connections.add(channel);
         final Connection connection = new Connection(dispatcher, traffic, limits);

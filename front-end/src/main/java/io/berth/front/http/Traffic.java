@@ -101,10 +101,6 @@ final class Traffic {
         totalNs.add(tookNs);
     }
 
-    long answers() {
-        return byStatus.values().stream().mapToLong(LongAdder::sum).sum();
-    }
-
     void collect(final Samples samples) {
         samples.add("berth_front_connections", "Open connections", connections.get());
         samples.add("berth_front_connections_max", "Most connections", limits.connections());

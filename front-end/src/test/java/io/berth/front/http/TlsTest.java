@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.client.InvokeOptions;
+import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.front.FrontEnd;
 import io.berth.front.FrontEndSettings;
@@ -308,7 +309,7 @@ class TlsTest {
                 TraceSettings.OFF,
                 Hosts.LOCAL,
                 Files.createDirectories(live.resolve("hosts")),
-                0);
+                WarmUpSettings.OFF);
     }
 
     private static void awaitMetrics(

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.front.trace.TraceSettings;
 import io.berth.ops.CheckFailed;
@@ -15,6 +16,7 @@ import io.berth.ops.local.LocalKeys;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Supervisor;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,6 +138,14 @@ public final class ClusterStartCommand extends ReportingCommand {
             })
     private boolean supervise;
 
+    @Option(
+            names = "--warm-up",
+            paramLabel = "DURATION",
+            description =
+                    "Longest wait for workers and front ends to compile their code, so that they can take load"
+                            + " at once; 0s starts fastest (default: 20s for a new cluster, otherwise 0s).")
+    private Duration warmUp;
+
     private boolean startsEventStore = true;
 
     /** Leaves the start of the event store's members to the caller. */
@@ -143,14 +153,26 @@ public final class ClusterStartCommand extends ReportingCommand {
         startsEventStore = false;
     }
 
+    /** A user who waits for a first call gains nothing from compiled code. */
+    void skipWaitForWarmUp() {
+        warmUp = Duration.ZERO;
+    }
+
     @Override
     protected void execute() {
+        if (warmUp == null) {
+            warmUp = LocalCluster.isIn(directory) ? Duration.ZERO : ClusterStarter.WARM_UP;
+        }
+        Checks.check(
+                warmUp.compareTo(WarmUpSettings.MAX_WAIT) <= 0,
+                "--warm-up must be at most " + WarmUpSettings.MAX_WAIT.toSeconds() + "s");
         final LocalCluster cluster = LocalCluster.create(context());
         cluster.changes().forEach(change -> out.println("changed: " + change));
         final long startNs = System.nanoTime();
         final int leader;
         try (Cleanup cleanup = new Cleanup("berth-stop-cluster", cluster::closeOwn)) {
-            final ClusterStarter starter = new ClusterStarter(cluster, out::println);
+            final ClusterStarter starter =
+                    new ClusterStarter(cluster, out::println).warmUpFor(warmUp);
             leader =
                     starter.startWithoutEventStore(
                             cell -> new LocalKeys(cluster).setUp(cell, requireKeys));

@@ -57,10 +57,12 @@ public final class LocalStart {
         if (eventMembers != null) {
             arguments.add("--event-members=" + eventMembers);
         }
+
         final ClusterStartCommand start =
                 CommandLine.populateCommand(
                         new ClusterStartCommand(), arguments.toArray(String[]::new));
         start.writeTo(output);
+        start.skipWaitForWarmUp();
         prepare.accept(start);
         start.run();
         return true;

@@ -11,15 +11,25 @@ import java.util.function.Consumer;
 
 /** Starts a local cluster and waits until it accepts invocations. */
 public final class ClusterStarter {
+    /** The wait for the warm-up of a new cluster that is meant to take load. */
+    public static final Duration WARM_UP = Duration.ofSeconds(20);
+
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(60);
     private static final Duration WORKER_LIMIT = Duration.ofSeconds(60);
 
     private final LocalCluster cluster;
     private final Consumer<String> progress;
+    private Duration warmUp = Duration.ZERO;
 
     public ClusterStarter(final LocalCluster cluster, final Consumer<String> progress) {
         this.cluster = cluster;
         this.progress = progress;
+    }
+
+    /** Lets workers and front ends take this long to finish their warm-up before they are ready. */
+    public ClusterStarter warmUpFor(final Duration limit) {
+        warmUp = limit;
+        return this;
     }
 
     /** Starts all processes, waits for all but the event store, and returns the leader's ID. */
@@ -47,7 +57,10 @@ public final class ClusterStarter {
             }
             beforeWorkers.accept(cell);
         }
-        startWorkers(Duration.ZERO);
+        cluster.processes()
+                .filter(process -> !process.isRunning())
+                .forEach(process -> process.warmUpFor(warmUp));
+        startWorkers(warmUp);
         cluster.frontEnds().awaitReady();
         return leader;
     }

@@ -1,6 +1,6 @@
 package io.berth.ops.local;
 
-import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.WarmUpSettings;
 import io.berth.ops.Await;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.UserError;
@@ -25,6 +25,7 @@ public final class LocalProcess {
     private final Path directory;
     private final Path aeronDirectory;
     private volatile Process child;
+    private Duration nextWarmUp = Duration.ZERO;
 
     LocalProcess(
             final String name,
@@ -84,6 +85,11 @@ public final class LocalProcess {
         return identity().map(ProcessIdentity::isAlive).orElse(false);
     }
 
+    /** Lets the next start wait for its warm-up. Later ones do not, as they end an outage. */
+    void warmUpFor(final Duration limit) {
+        nextWarmUp = limit;
+    }
+
     /** Starts the process, without waiting for it to be ready. */
     public void start() {
         if (isRunning()) {
@@ -101,7 +107,12 @@ public final class LocalProcess {
             // The warm-up changes only its speed.
             builder.environment()
                     .keySet()
-                    .removeIf(key -> key.startsWith("BERTH_") && !key.equals(CallWarmUp.VARIABLE));
+                    .removeIf(
+                            key ->
+                                    key.startsWith("BERTH_")
+                                            && !key.equals(WarmUpSettings.CALLS_VARIABLE));
+            builder.environment().put(WarmUpSettings.WAIT_VARIABLE, nextWarmUp.toMillis() + "ms");
+            nextWarmUp = Duration.ZERO;
             Files.deleteIfExists(downFile());
             final Process process = builder.start();
             child = process;

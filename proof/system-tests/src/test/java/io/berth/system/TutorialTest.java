@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.WarmUpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +106,10 @@ class TutorialTest {
                         .redirectError(errors.toFile());
         builder.environment()
                 .keySet()
-                .removeIf(name -> name.startsWith("BERTH_") && !name.equals(CallWarmUp.VARIABLE));
+                .removeIf(
+                        name ->
+                                name.startsWith("BERTH_")
+                                        && !name.equals(WarmUpSettings.CALLS_VARIABLE));
         builder.environment().put("TMPDIR", dir.toString());
         final Process shell = builder.start();
         try {

@@ -2,7 +2,7 @@ package io.berth.proof.allocation;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.Cluster;
-import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.WarmUpSettings;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalClusterContext;
@@ -43,7 +43,7 @@ public final class AllocationBench extends Harness {
                 new LocalClusterContext().nodes(3).workers(3).profile(settings.profile());
         settings.jvmOptions().forEach(context::nodeJvmOption);
         settings.jvmOptions().forEach(context::workerJvmOption);
-        start(context.workerProperty(CallWarmUp.KEY, "0"));
+        start(context.workerProperty(WarmUpSettings.CALLS, "0"));
         setTenant(TENANT, CONCURRENCY);
         createFunction(provisioned(TENANT, FUNCTION, SANDBOXES));
         try (SteadyCalls calls = new SteadyCalls(cluster().ingress(), LIMIT, RUN_NS)) {

@@ -2,7 +2,7 @@ package io.berth.proof.cold;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.client.warmup.CallWarmUp;
+import io.berth.client.warmup.WarmUpSettings;
 import io.berth.code.FileTrees;
 import io.berth.config.JdkAccess;
 import io.berth.control.ControlJson;
@@ -97,7 +97,7 @@ final class Build implements AutoCloseable {
         final ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         // The rest of the warm-up would run beside the measured starts.
-        builder.environment().putIfAbsent(CallWarmUp.VARIABLE, "400");
+        builder.environment().putIfAbsent(WarmUpSettings.CALLS_VARIABLE, "400");
         // Both builds must run on the same Java, which is also that of the Java function.
         builder.environment().put("BERTH_JAVA_HOME", System.getProperty("java.home"));
         final Process process = builder.start();

@@ -86,12 +86,17 @@ public class Harness implements AutoCloseable {
 
     /** Starts a cluster and waits until it is ready. Call only once; replaces a shared cluster. */
     public final LocalCluster start(final LocalClusterContext context) {
+        return start(context, Duration.ZERO);
+    }
+
+    /** Like {@link #start(LocalClusterContext)}, but waits up to this long for the warm-up. */
+    public final LocalCluster start(final LocalClusterContext context, final Duration warmUp) {
         if (hasStarted) {
             throw new IllegalStateException("a cluster has already been started");
         }
         hasStarted = true;
         cluster = own(LocalCluster.create(context));
-        new ClusterStarter(cluster, steps).start();
+        new ClusterStarter(cluster, steps).warmUpFor(warmUp).start();
         return cluster;
     }
 

@@ -11,6 +11,7 @@ import io.berth.ops.Await;
 import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.ClusterHistory;
+import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.output.ProgressLine;
@@ -96,7 +97,7 @@ public final class SoakTool extends Harness {
                 context.frontEndJvmOption("-D" + InvokeClientContext.BOOKINGS + "=off");
             }
         }
-        final LocalCluster cluster = start(context);
+        final LocalCluster cluster = start(context, ClusterStarter.WARM_UP);
         supervise();
         try (AdminSession cell = AdminSession.connect(cluster.handle(), connectTimeout)) {
             return run(cluster.handle(), connectTimeout, cell, new ArrayList<>(), cluster);
