@@ -140,10 +140,11 @@ public final class ClusterStartCommand extends ReportingCommand {
 
     @Option(
             names = "--warm-up",
+            converter = DurationConverter.OfLength.class,
             paramLabel = "DURATION",
             description =
                     "Longest wait for workers and front ends to compile their code, so that they can take load"
-                            + " at once; 0s starts fastest (default: 20s for a new cluster, otherwise 0s).")
+                            + " at once; from 0s to 30s (default: 20s for a new cluster, otherwise 0s).")
     private Duration warmUp;
 
     private boolean startsEventStore = true;

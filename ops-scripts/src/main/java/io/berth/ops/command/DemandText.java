@@ -49,6 +49,10 @@ final class DemandText {
         if (!demand.isEmpty()) {
             out.printf("%nDemand%n");
             demand.forEach(one -> out.println("  " + PlainText.printable(line(one))));
+            if (demand.stream().anyMatch(one -> one.backlog() > 0)) {
+                out.println(
+                        "  Most waiting calls are in front ends or clients, so the figures above omit them.");
+            }
             report.put("demand", demand);
         }
     }
