@@ -36,7 +36,7 @@ public final class LocalClusterContext {
      * Options that cut the C2 compiler's CPU use: less inlining, few loop optimisations and higher
      * thresholds. C1 starts sooner, so that rarely called functions do not stay interpreted. C2
      * compiles untaken branches too, because a backlog would otherwise take them and discard the
-     * code. Queued compilations outlast a pause in the calls, which is the best time for them.
+     * code.
      */
     private static final List<String> THRIFTY_COMPILER =
             List.of(
@@ -52,8 +52,7 @@ public final class LocalClusterContext {
                     "-XX:Tier4BackEdgeThreshold=400000",
                     "-XX:Tier4MinInvocationThreshold=10000",
                     "-XX:Tier4InvocationThreshold=15000",
-                    "-XX:Tier4CompileThreshold=45000",
-                    "-XX:TieredCompileTaskTimeout=60000");
+                    "-XX:Tier4CompileThreshold=45000");
 
     /** A function that runs out of memory fails its call, not its worker. */
     private static final String GO_ON_WITHOUT_MEMORY = "-XX:-ExitOnOutOfMemoryError";
