@@ -65,7 +65,8 @@ public final class ClientDrills {
                                         "berth.session.timeout", sessionTimeout.toMillis() + "ms")
                                 .nodeProperty("berth.cell.client.grace", grace.toMillis() + "ms"));
         ctx.createFunction(ctx.name(), LONG, SLOTS);
-        final LoadShape shape = ctx.shape().withDeadline(LONG);
+        // Otherwise the calls could wait in the client instead of the cluster.
+        final LoadShape shape = ctx.shape().withDeadline(LONG).withoutBookings();
         final long strikeNs;
         try (DrillClientProcess client =
                 new DrillClientProcess(

@@ -46,7 +46,7 @@ final class OpenWork {
 
     private DrillLoad batch(final String function, final Duration runTime, final int count) {
         return ctx.batch(
-                ctx.shape(function).withRunTime(runTime).withDeadline(DEADLINE),
+                ctx.shape(function).withRunTime(runTime).withDeadline(DEADLINE).withoutBookings(),
                 count,
                 Duration.ZERO);
     }
