@@ -123,8 +123,8 @@ public final class DemandBoard implements DemandView {
     }
 
     /**
-     * Returns false if the owner has turned bookings off, or if the state machine should reject
-     * them.
+     * Returns false if the owner has turned bookings off, or if the state machine should reject the
+     * calls.
      */
     private boolean isSized(final int function, final Entry entry) {
         final int maxQueued =
