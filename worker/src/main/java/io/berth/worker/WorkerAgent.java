@@ -202,6 +202,7 @@ public final class WorkerAgent implements Agent {
         }
         work += sandboxes.poll(nowNs, sandboxListener);
         sandboxes.startProblems(teller);
+        nowNs = clock.nanoTime();
         if (drainRequested) {
             protocol.drain(nowNs);
         }

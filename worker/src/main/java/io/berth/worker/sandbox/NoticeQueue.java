@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Passes sandbox events from any thread to the worker's thread, and wakes that thread so that
@@ -166,9 +167,10 @@ public final class NoticeQueue {
     /**
      * Delivers all queued notices and returns their number. Worker thread only.
      *
+     * @param clock is read for each notice, since a run may have ended after the turn began.
      * @param gone receives the ID of each sandbox that has stopped, before the listener does.
      */
-    int drain(final long nowNs, final SandboxListener listener, final LongConsumer gone) {
+    int drain(final NanoClock clock, final SandboxListener listener, final LongConsumer gone) {
         int count = 0;
         Notice next = takeAll();
         while (next != null) {
@@ -176,7 +178,7 @@ public final class NoticeQueue {
             next = notice.older;
             notice.older = null;
             count++;
-            notice.deliver(nowNs, listener, gone);
+            notice.deliver(clock.nanoTime(), listener, gone);
         }
         return count;
     }

@@ -26,6 +26,7 @@ public final class SandboxHost implements SandboxRuntime {
     /** How long to spin for an in-process function's result: enough for a trivial function. */
     private static final long SPIN_NS = 50_000;
 
+    private final NanoClock clock;
     private final SyntheticSandboxes synthetic;
     private final Long2ObjectHashMap<Held> active = new Long2ObjectHashMap<>();
     private final NoticeQueue notices;
@@ -66,6 +67,7 @@ public final class SandboxHost implements SandboxRuntime {
             final Runnable poller,
             final FunctionLogs logs,
             final ActiveSandbox.Starter processes) {
+        this.clock = clock;
         this.logs = logs;
         this.notices = new NoticeQueue(poller, log);
         this.hasNotice = notices::hasAny;
@@ -125,7 +127,7 @@ public final class SandboxHost implements SandboxRuntime {
             hasHandedOver = false;
             spin.until(hasNotice);
         }
-        return synthetic.poll(nowNs, listener) + notices.drain(nowNs, listener, gone);
+        return synthetic.poll(nowNs, listener) + notices.drain(clock, listener, gone);
     }
 
     /** Returns the time until the next timer is due, from 0 to {@code mostNs}. */

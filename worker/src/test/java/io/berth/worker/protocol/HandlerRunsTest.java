@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +75,7 @@ class HandlerRunsTest {
 
     @BeforeEach
     void setUp() {
-        host = new SandboxHost(SystemNanoClock.INSTANCE, directory, log::add);
+        host = new SandboxHost(() -> worker.nowNs, directory, log::add);
         final WorkerSettings settings =
                 WorkerSettings.defaults("w", "127.0.0.1:4000", 1, 1_024, 100)
                         .with(

@@ -28,10 +28,10 @@ class NoticeQueueTest {
         final CompletableFuture<Long> waitedNs =
                 CompletableFuture.supplyAsync(
                         () -> {
-                            notices.drain(0, started, gone -> {});
+                            notices.drain(() -> 0, started, gone -> {});
                             taker.complete(Thread.currentThread());
                             final long fromNs = System.nanoTime();
-                            while (notices.drain(0, started, gone -> {}) == 0) {
+                            while (notices.drain(() -> 0, started, gone -> {}) == 0) {
                                 waiter.await(TimeUnit.SECONDS.toNanos(20));
                             }
                             return System.nanoTime() - fromNs;
@@ -77,11 +77,30 @@ class NoticeQueueTest {
         final CompletableFuture<Void> all =
                 CompletableFuture.allOf(tellers.toArray(CompletableFuture[]::new));
         while (!all.isDone()) {
-            notices.drain(0, started, gone -> {});
+            notices.drain(() -> 0, started, gone -> {});
         }
         all.get();
-        notices.drain(0, started, gone -> {});
+        notices.drain(() -> 0, started, gone -> {});
         assertArrayEquals(new int[] {each, each, each, each}, heard);
+    }
+
+    @Test
+    void shouldDateEachNoticeWhenItIsDelivered() {
+        final List<Long> timesNs = new ArrayList<>();
+        notices.started(1);
+        notices.started(2);
+
+        notices.drain(
+                () -> 1_000L * timesNs.size(),
+                new Started() {
+                    @Override
+                    public void onSandboxStarted(final long nowNs, final long id) {
+                        timesNs.add(nowNs);
+                    }
+                },
+                gone -> {});
+
+        assertEquals(List.of(0L, 1_000L), timesNs);
     }
 
     private static class Started implements SandboxListener {
