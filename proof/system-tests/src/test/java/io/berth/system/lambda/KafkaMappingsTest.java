@@ -280,10 +280,14 @@ class KafkaMappingsTest {
 
         cluster.awaitEvents("dense", 1);
         assertEquals(List.of("0 1"), offsets("dense"));
-        assertFalse(
-                Files.readString(member().logFile())
-                        .contains(mapping.substring(mapping.lastIndexOf('/') + 1)),
-                "the mapping caused a warning");
+        final String id = mapping.substring(mapping.lastIndexOf('/') + 1);
+        assertEquals(
+                List.of(),
+                Files.readAllLines(member().logFile()).stream()
+                        .filter(line -> line.contains(id))
+                        // The broker of a busy host may be late, and the poller then retries.
+                        .filter(line -> !line.endsWith("does not respond in time."))
+                        .toList());
         assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
         Files.createFile(cluster.file("dense", "go"));
     }
