@@ -18,7 +18,7 @@ final class Backlogs {
      * Behind this many calls, a caller that has left counts at once. It may have waited for its
      * connection.
      */
-    private static final int LONG_BACKLOG = 256;
+    static final int LONG_BACKLOG = 256;
 
     private final ClientCore core;
     private final CallCompleter completer;

@@ -3,6 +3,12 @@ package io.berth.client.protocol;
 /** Starts waiting calls, enforces their deadlines, and handles the loss of the client id. */
 final class CallQueue {
 
+    /**
+     * The least time between two scans of a long backlog. Every retry sets a timer, so an overload
+     * would otherwise cost the product of retries and backlog.
+     */
+    private static final long LONG_SCAN_INTERVAL_NS = 25_000_000L;
+
     private final ClientCore core;
     private final RequestSender sender;
     private final CallCompleter completer;
@@ -10,6 +16,7 @@ final class CallQueue {
     private final BookedRuns booked;
     private final CallHold hold;
     private final Backlogs backlogs;
+    private long nextScanNs = Long.MIN_VALUE;
 
     CallQueue(
             final ClientCore core,
@@ -179,7 +186,13 @@ final class CallQueue {
         }
     }
 
+    /** Checks the timers of all waiting calls. */
     void pollCalls(final long nowNs) {
+        if (nowNs < nextScanNs) {
+            core.alarm.at(nextScanNs);
+            return;
+        }
+        int held = 0;
         for (int i = 0; i < core.calls.used(); i++) {
             final Call call = core.calls.at(i);
             switch (call.state) {
@@ -194,6 +207,7 @@ final class CallQueue {
                         if (call.state == Call.State.BACKOFF && nowNs >= call.readyNs) {
                             booked.queue(nowNs, call);
                         } else if (call.state == Call.State.HELD) {
+                            held++;
                             pollHeld(nowNs, call);
                         }
                         // Except during a backoff, the only timer left is the deadline.
@@ -203,6 +217,7 @@ final class CallQueue {
                     break;
             }
         }
+        nextScanNs = held < Backlogs.LONG_BACKLOG ? nowNs : nowNs + LONG_SCAN_INTERVAL_NS;
     }
 
     private void pollHeld(final long nowNs, final Call call) {

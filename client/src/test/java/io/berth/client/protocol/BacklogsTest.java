@@ -215,6 +215,30 @@ class BacklogsTest {
     }
 
     @Test
+    void shouldNotScanALongBacklogForEveryTimer() {
+        overload(0);
+        invoke(300, true);
+        for (int ms = 1; ms <= 100; ms++) {
+            world.protocol.invoke(
+                    world.now,
+                    world.request
+                            .reset()
+                            .functionId(ClientWorld.FUNCTION)
+                            .deadlineNs(ms * 1_000_000L),
+                    "call with a deadline");
+        }
+        world.out.abandonChecks = 0;
+
+        for (int ms = 0; ms < 125; ms++) {
+            world.now += 1_000_000;
+            world.protocol.poll(world.now);
+        }
+
+        assertEquals(100, ends().size());
+        assertTrue(world.out.abandonChecks <= 5 * 401, world.out.abandonChecks + " checks");
+    }
+
+    @Test
     void shouldLeaveAnOversizedPayloadToTheCluster() {
         advise(1, 100);
         world.invoke("x".repeat(MAX_PAYLOAD + 1));

@@ -31,6 +31,7 @@ final class RecordingOutput extends DecodingOutput {
 
     final List<String> sent = new ArrayList<>();
     final List<End> ends = new ArrayList<>();
+    int abandonChecks;
     final List<Long> nonces = new ArrayList<>();
     boolean refusing;
 
@@ -168,6 +169,7 @@ final class RecordingOutput extends DecodingOutput {
 
     @Override
     public boolean isAbandoned(final Object attachment) {
+        abandonChecks++;
         return attachment.equals("abandoned");
     }
 
