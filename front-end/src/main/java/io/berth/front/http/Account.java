@@ -12,13 +12,19 @@ record Account(
         Shares.Share connections,
         Shares.Share requests,
         Shares.Share bodyBytes,
-        long uploadThreshold) {
+        long uploadThreshold,
+        RejectionPace rejections) {
     /** Bodies up to this size are not counted, so large calls can't block small ones. */
     private static final int SMALL_BODY = 8 << 10;
 
     /** Reserves memory for a growing request body. Returns false if none is available. */
     boolean reserveUpload(final int oldLength, final int newLength) {
         return bodyBytes.tryTake(counted(newLength) - counted(oldLength), uploadThreshold);
+    }
+
+    /** Counts a 429 response, and returns whether to delay it. */
+    boolean delaysRejection() {
+        return rejections.delays(System.nanoTime(), requests.held());
     }
 
     boolean reserveResponse(final int length) {

@@ -301,7 +301,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void sendLater(final Response response) {
-        channel.eventLoop().execute(() -> send(response));
+        if (response.status() == HttpResponseStatus.TOO_MANY_REQUESTS.code()
+                && account.delaysRejection()) {
+            channel.eventLoop()
+                    .schedule(() -> send(response), RejectionPace.DELAY_NS, TimeUnit.NANOSECONDS);
+        } else {
+            channel.eventLoop().execute(() -> send(response));
+        }
     }
 
     private void send(final Response response) {

@@ -8,7 +8,9 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -39,6 +41,13 @@ public final class HttpServer implements AutoCloseable {
     static final Object DRAIN = new Object();
 
     private static final long DRAIN_POLL_NS = 5_000_000;
+    private static final int ACCEPTS_PER_TURN = 64;
+
+    /** By default, Netty's epoll transport accepts one connection in each turn of a busy loop. */
+    private final MaxMessagesRecvByteBufAllocator accepts =
+            new ServerChannelRecvByteBufAllocator()
+                    .respectMaybeMoreData(false)
+                    .maxMessagesPerRead(ACCEPTS_PER_TURN);
 
     private final EventLoopGroup threads =
             new MultiThreadIoEventLoopGroup(
@@ -97,6 +106,7 @@ public final class HttpServer implements AutoCloseable {
                                 Epoll.isAvailable()
                                         ? EpollServerSocketChannel.class
                                         : NioServerSocketChannel.class)
+                        .option(ChannelOption.RECVBUF_ALLOCATOR, accepts)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                         .childHandler(
@@ -121,6 +131,9 @@ public final class HttpServer implements AutoCloseable {
 
     private void accept(final Channel channel) {
         connections.add(channel);
+        // Most connections above the limit are only accepted to be refused, so calls go first.
+        accepts.maxMessagesPerRead(
+                traffic.connections.get() < limits.connections() ? ACCEPTS_PER_TURN : 1);
         final Connection connection = new Connection(dispatcher, traffic, limits);
         if (tls != null) {
             channel.pipeline().addLast(new TlsDetector(tls, handshakes, connection::onTls));

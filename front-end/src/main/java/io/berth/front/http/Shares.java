@@ -77,6 +77,10 @@ public final class Shares {
             return isAllowed;
         }
 
+        long held() {
+            return held.get();
+        }
+
         public void release(final long amount) {
             if (amount != 0) {
                 held.addAndGet(-amount);

@@ -30,6 +30,7 @@ final class Traffic {
 
     private final HttpLimits limits;
     private final Shares claimed;
+    private final Map<String, RejectionPace> rejections = new ConcurrentHashMap<>();
 
     /** Connections on which no tenant has sent a request, the least recently used first. */
     private final Set<Channel> unclaimed = new LinkedHashSet<>();
@@ -52,7 +53,8 @@ final class Traffic {
                 claimed.of(tenant),
                 running.of(tenant),
                 bodyBytes.of(tenant),
-                limits.bodyBytes() / 2);
+                limits.bodyBytes() / 2,
+                rejections.computeIfAbsent(tenant, first -> new RejectionPace(System.nanoTime())));
     }
 
     /**
