@@ -177,7 +177,9 @@ final class SparePolicy<K> {
     private boolean hasIdleCpu(final long nowNs) {
         final boolean isQuiet = starting == 0 && nowNs - quietNs >= 0;
         final int needed =
-                nowNs - busyPauseEndNs >= 0 ? Math.min(cores, CORE) / 4 : Math.min(cores / 2, CORE);
+                nowNs - busyPauseEndNs >= 0
+                        ? Math.min(cores, CORE) / 4
+                        : Math.min(cores, 2 * CORE) * 2 / 3;
         return idle >= (isQuiet ? needed : (starting + 2L) * CORE);
     }
 

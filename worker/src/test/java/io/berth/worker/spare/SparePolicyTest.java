@@ -82,14 +82,14 @@ class SparePolicyTest {
     void shouldSpaceOutSparesOnABusyWorker() {
         policy.onStart("a", 128, nowNs);
         policy.onStartOver(nowNs);
-        policy.onLoad(2_000, 999);
+        policy.onLoad(2_000, 1_332);
         nowNs += SparePolicy.BUSY_PAUSE_NS - 1;
         assertEquals("", refill());
         assertEquals("a", policy.nextRefill(kind -> 0, ++nowNs));
 
         policy.onSpareStarted(nowNs);
         assertEquals("", refill());
-        policy.onLoad(2_000, 1_000);
+        policy.onLoad(2_000, 1_333);
         assertEquals("aa", refill());
     }
 
