@@ -285,8 +285,6 @@ class KafkaMappingsTest {
                 List.of(),
                 Files.readAllLines(member().logFile()).stream()
                         .filter(line -> line.contains(id))
-                        // The broker of a busy host may be late, and the poller then retries.
-                        .filter(line -> !line.endsWith("does not respond in time."))
                         .toList());
         assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
         Files.createFile(cluster.file("dense", "go"));
