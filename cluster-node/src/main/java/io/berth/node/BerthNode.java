@@ -358,7 +358,8 @@ public final class BerthNode implements AutoCloseable {
                     dev
                             ? new NodeWaits(
                                     configuration.failover().heartbeatIntervalNs(),
-                                    configuration.fileSyncLevel() > 0)
+                                    configuration.fileSyncLevel() > 0,
+                                    configuration.members().size())
                             : null;
             setupRepeater = new SetupRepeater(dev ? waits.node() : null);
             marksDir = configuration.aeronDir().resolve("marks").toFile();

@@ -52,7 +52,9 @@ final class TransportContexts {
                         .senderCycleThresholdNs(CYCLE_THRESHOLD_NS)
                         .receiverCycleThresholdNs(CYCLE_THRESHOLD_NS)
                         .errorHandler(ctx.errorHandler());
-        if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
+        // The log of a sole member never connects, so its SETUP frames would be repeated forever.
+        if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
+                && ctx.configuration().members().size() > 1) {
             driver.sendChannelEndpointSupplier(ctx.setupRepeater());
         }
         if (!dev) {

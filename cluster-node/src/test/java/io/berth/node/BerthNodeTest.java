@@ -57,6 +57,24 @@ class BerthNodeTest {
         assertSame(ProcessClock.INSTANCE, context.serviceAeronContext().epochClock());
     }
 
+    /** Repeating them would wake an idle node 700 times a second. */
+    @Test
+    void shouldRepeatSetupFramesOnlyIfThereAreFollowers(@TempDir final Path dir) throws Exception {
+        for (final int members : List.of(1, 3)) {
+            final BerthNode.Context context =
+                    new BerthNode.Context(
+                            new TestCell(
+                                            Files.createDirectory(dir.resolve("of-" + members)),
+                                            members)
+                                    .configuration(0));
+            context.conclude();
+            assertEquals(
+                    members > 1,
+                    context.driverContext().sendChannelEndpointSupplier()
+                            == context.setupRepeater());
+        }
+    }
+
     @Test
     void shouldWarnThatAnotherAuthenticatorTakesNoKeys(@TempDir final Path dir) throws Exception {
         final String property = "aeron.cluster.authenticator.supplier";

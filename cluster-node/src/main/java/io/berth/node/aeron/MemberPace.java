@@ -5,12 +5,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Computes how long an idle member's thread may sleep outside elections. A leader must wake for its
  * next heartbeat, whereas a follower is woken by messages. A member whose peers are overdue polls
- * twice per heartbeat interval, as an election may be due. Single-threaded.
+ * twice per heartbeat interval, as an election may be due. A sole member has neither heartbeats nor
+ * peers. Single-threaded.
  */
 final class MemberPace {
     /** Added to waits, which are rounded down to whole milliseconds. */
     private static final long ROUNDING_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private final boolean isSole;
     private final long intervalNs;
     private final long lookNs;
     private final long lateNs;
@@ -22,7 +24,8 @@ final class MemberPace {
     private long heartbeatNs;
     private long position = -1;
 
-    MemberPace(final long heartbeatIntervalNs) {
+    MemberPace(final long heartbeatIntervalNs, final boolean isSole) {
+        this.isSole = isSole;
         intervalNs = heartbeatIntervalNs;
         lookNs = heartbeatIntervalNs / 2;
         lateNs = heartbeatIntervalNs + lookNs;
@@ -46,6 +49,9 @@ final class MemberPace {
         final long heartbeatWaitNs = untilHeartbeatNs(nowNs, commitPosition);
         isHeard = isHeard && nowNs - heardNs < lateNs;
         isJoined = isJoined && nowNs - joinedNs < newcomerNs;
+        if (isSole && !isJoined) {
+            return 2 * intervalNs;
+        }
         if (!isHeard || isJoined) {
             return lookNs;
         }

@@ -42,9 +42,9 @@ public final class NodeWaits implements AutoCloseable {
     private int logStreamId;
 
     /** {@code syncsLog} says whether the archive syncs each write. */
-    public NodeWaits(final long heartbeatIntervalNs, final boolean syncsLog) {
+    public NodeWaits(final long heartbeatIntervalNs, final boolean syncsLog, final int members) {
         this.syncsLog = syncsLog;
-        pace = new MemberPace(heartbeatIntervalNs);
+        pace = new MemberPace(heartbeatIntervalNs, members == 1);
         node.listener(new Arrivals());
         // Only the log channel uses manual control mode.
         node.corkRules(

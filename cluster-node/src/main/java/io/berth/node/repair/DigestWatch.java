@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Compares this node's state digests with the other nodes' every few seconds. This detects what
@@ -59,7 +60,7 @@ final class DigestWatch implements AutoCloseable {
 
     /** Returns whether the other nodes form a healthy majority without this node. */
     boolean canSpareThisNode() {
-        return ask().size() >= majority;
+        return ask(responses -> false).size() >= majority;
     }
 
     private void run() {
@@ -74,8 +75,10 @@ final class DigestWatch implements AutoCloseable {
             if (!isSettled()) {
                 return false;
             }
-            final List<Map<String, Long>> theirs = ask();
-            final String differing = outvoted(ctx.progress().digests(), theirs, majority);
+            final Map<String, Long> own = ctx.progress().digests();
+            final String differing =
+                    outvoted(
+                            own, ask(responses -> isConfirmed(own, responses, majority)), majority);
             if (differing != null && !thread.isStopped()) {
                 repair.request(
                         "the state of this node differs from that of the majority in the digest "
@@ -91,16 +94,31 @@ final class DigestWatch implements AutoCloseable {
         return NodeOperations.readStatus(ctx.configuration().aeronDir()).isSettled();
     }
 
-    private List<Map<String, Long>> ask() {
+    private List<Map<String, Long>> ask(final Predicate<List<Map<String, Long>>> areEnough) {
         final List<Map<String, Long>> responses = new ArrayList<>();
         for (final ControlChannel other : others) {
             try {
                 responses.add(other.ask(PATH, null, RESPONSE_MS).numbers(PREFIX));
+                if (areEnough.test(responses)) {
+                    break;
+                }
             } catch (final IOException ignored) {
                 // A node that is down, damaged or of an older release has no vote.
             }
         }
         return responses;
+    }
+
+    /**
+     * Whether a majority, with this node, has all of its digests, so that no other can outvote it.
+     */
+    static boolean isConfirmed(
+            final Map<String, Long> own, final List<Map<String, Long>> others, final int majority) {
+        return 1
+                        + others.stream()
+                                .filter(other -> other.entrySet().containsAll(own.entrySet()))
+                                .count()
+                >= majority;
     }
 
     /** Returns the name of a digest for which a majority agrees on another value, or null. */

@@ -8,7 +8,15 @@ import org.junit.jupiter.api.Test;
 
 /** With a heartbeat every 50 ms. */
 class MemberPaceTest {
-    private final MemberPace pace = new MemberPace(ms(50));
+    private final MemberPace pace = new MemberPace(ms(50), false);
+
+    @Test
+    void shouldLetASoleMemberSleepUnlessASessionIsOpening() {
+        final MemberPace sole = new MemberPace(ms(50), true);
+        assertEquals(ms(100), sole.longestWaitNs(ms(1_000), true, 0));
+        sole.onNewcomer(ms(1_000));
+        assertEquals(ms(25), sole.longestWaitNs(ms(1_000), true, 0));
+    }
 
     @Test
     void shouldHaveAFollowerWaitForTheNextHeartbeatAndNotWakeBeforeIt() {

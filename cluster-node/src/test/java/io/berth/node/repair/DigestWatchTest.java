@@ -1,7 +1,9 @@
 package io.berth.node.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -19,5 +21,15 @@ class DigestWatchTest {
         assertNull(DigestWatch.outvoted(OWN, List.of(other, OWN), 2));
         assertNull(DigestWatch.outvoted(OWN, List.of(other, Map.of("rolling-128", 5L)), 2));
         assertNull(DigestWatch.outvoted(OWN, List.of(other, other, OWN, Map.of()), 3));
+    }
+
+    @Test
+    void shouldBeConfirmedOnlyByAMajorityThatHasEveryDigest() {
+        assertTrue(DigestWatch.isConfirmed(OWN, List.of(OWN), 2));
+        assertFalse(DigestWatch.isConfirmed(OWN, List.of(OWN), 3));
+        assertFalse(DigestWatch.isConfirmed(OWN, List.of(Map.of("rolling-64", 1L)), 2));
+        assertFalse(
+                DigestWatch.isConfirmed(
+                        OWN, List.of(Map.of("rolling-64", 1L, "rolling-128", 3L)), 2));
     }
 }
