@@ -51,7 +51,7 @@ final class FakeWorker implements AutoCloseable {
                     ignored ->
                             aeron.addExclusivePublication(
                                     PayloadChannels.answerPublication(
-                                            StreamPair.SMALL, endpoint, image.correlationId()),
+                                            StreamPair.SMALL, endpoint, image),
                                     PayloadChannels.ANSWER_STREAM_ID));
         }
         runs.poll(assembler, 64);

@@ -1,8 +1,11 @@
 package io.berth.transport;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 
-/** Accesses Aeron's private fields where it has no hook. A missing field fails the start. */
+/** Accesses Aeron's private members where it has no hook. A missing one fails the start. */
 public final class AeronFields {
     private AeronFields() {}
 
@@ -17,6 +20,16 @@ public final class AeronFields {
                 throw unsupported(failure);
             }
             return find(type.getSuperclass(), name);
+        }
+    }
+
+    static MethodHandle method(final Class<?> type, final String name, final Class<?> parameter) {
+        try {
+            final Method method = type.getDeclaredMethod(name, parameter);
+            method.setAccessible(true);
+            return MethodHandles.lookup().unreflect(method);
+        } catch (final ReflectiveOperationException failure) {
+            throw unsupported(failure);
         }
     }
 

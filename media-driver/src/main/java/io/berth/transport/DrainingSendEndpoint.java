@@ -32,6 +32,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final NanoClock clock;
     private final HeartbeatFilter heartbeats = new HeartbeatFilter();
     private final Cork cork;
+    private final SendBurst burst;
     private final ResponseHandshake handshake;
     private DriverConductorProxy conductor;
     private WatchedSocket socket;
@@ -52,6 +53,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         super(channel, statusIndicator, context);
         this.waiter = waiter;
         clock = context.senderCachedNanoClock();
+        burst = waiter == null ? null : new SendBurst(waiter, clock, context.countedErrorHandler());
         final CorkRule rule = waiter == null ? null : waiter.corkRule(channel);
         cork = rule == null ? null : new Cork(rule, context.mtuLength(), super::send);
         handshake =
@@ -63,6 +65,9 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     @Override
     public void registerForSend(final NetworkPublication publication) {
         super.registerForSend(publication);
+        if (burst != null) {
+            burst.onAdded(publication);
+        }
         if (handshake != null) {
             handshake.onAdded(publication);
         }
@@ -71,6 +76,9 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     @Override
     public void unregisterForSend(final NetworkPublication publication) {
         super.unregisterForSend(publication);
+        if (burst != null) {
+            burst.onRemoved(publication);
+        }
         if (handshake != null) {
             handshake.onRemoved(publication);
         }
@@ -91,6 +99,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         }
         super.close();
         if (waiter != null) {
+            burst.close();
             waiter.release();
         }
     }
@@ -101,6 +110,9 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         if (heartbeats.isNeedless(frame, clock.nanoTime())) {
             return frame.remaining();
         }
+        if (burst != null) {
+            burst.onDatagram(frame);
+        }
         if (cork == null) {
             return super.send(frame);
         }
@@ -109,6 +121,15 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             waiter.watch(cork);
         }
         return sent;
+    }
+
+    /** Sends a frame of a response channel. */
+    @Override
+    public int send(final ByteBuffer frame, final InetSocketAddress address) {
+        if (burst != null) {
+            burst.onDatagram(frame);
+        }
+        return super.send(frame, address);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private final boolean tellsReadable;
     private final List<SelectionKey> muted = new ArrayList<>();
     private final List<Cork> corked = new ArrayList<>();
+    private final ArrayDeque<SendBurst> bursts = new ArrayDeque<>();
     private Function<UdpChannel, CorkRule> corkRules = channel -> null;
     private ArrivalListener listener;
     private volatile boolean waiting;
@@ -90,6 +92,11 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         if (!corked.contains(cork)) {
             corked.add(cork);
         }
+    }
+
+    /** Runs the burst after the current duty cycle. Called on the driver's thread. */
+    void schedule(final SendBurst burst) {
+        bursts.add(burst);
     }
 
     /** Flushes the corks that are due. Returns the time until the next, at most {@code mostNs}. */
@@ -236,6 +243,9 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
 
     @Override
     public void worked() {
+        while (!bursts.isEmpty()) {
+            bursts.remove().run();
+        }
         pollCorks(0);
         fruitlessWaits = 0;
     }

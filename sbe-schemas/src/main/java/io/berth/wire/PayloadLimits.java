@@ -11,8 +11,13 @@ public final class PayloadLimits {
     /** The maximum size of a streamed result. */
     public static final int STREAMED = 200 << 20;
 
-    /** The maximum size of one chunk of a transfer. */
-    public static final int CHUNK = 16 << 10;
+    /** The size of a full chunk. With their headers, two fit a datagram of 32 KiB. */
+    public static final int CHUNK = (16 << 10) - 64;
+
+    /**
+     * Limits the chunks that a sender offers in one poll, so that small messages are not delayed.
+     */
+    public static final int CHUNKS_PER_POLL = 8;
 
     /** The flow control window: how far a sender may be ahead of its receiver. */
     public static final int WINDOW = 256 << 10;

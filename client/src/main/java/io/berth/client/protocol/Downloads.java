@@ -61,6 +61,7 @@ final class Downloads {
     boolean onOffer(final long nowNs, final RequestSlot slot, final ResultOfferDecoder offer) {
         if (of(slot) != null) {
             heard(nowNs, slot.download);
+            slot.download.window.creditDue(true);
             return true;
         }
         final boolean isStream = slot.call.request.wantsStream();
@@ -76,6 +77,7 @@ final class Downloads {
         slot.payloadLeft = true;
         underWay.add(download);
         byId.put(download.id, download);
+        download.window.creditDue(true);
         heard(nowNs, download);
         if (isStream) {
             download.call.hasStreamed = true;
@@ -97,6 +99,10 @@ final class Downloads {
         heard(nowNs, download);
         final int at = download.window.received();
         final int fresh = download.window.take(chunk);
+        // Each Credit wakes the worker, which needs none for the middle of a whole result.
+        if (download.window.received() >= download.wholeLength) {
+            download.window.creditDue(true);
+        }
         final int offset = TransferCodec.offsetOfLast(fresh, chunk);
         if (fresh > 0 && download.whole != null) {
             download.whole.putBytes(at, chunk.buffer(), offset, fresh);
@@ -208,7 +214,6 @@ final class Downloads {
 
     private void heard(final long nowNs, final Download download) {
         download.heardNs = nowNs;
-        download.window.creditDue(true);
         wakeNs = Long.MIN_VALUE;
         if (download.slot.loggedEnd != null) {
             download.slot.resultLimitNs = Alarm.after(nowNs, silenceNs);

@@ -13,8 +13,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * have run until its last chunk has been sent.
  */
 final class Uploads {
-    /** Limits the chunks sent in one poll, so that they do not delay small messages. */
-    private static final int CHUNKS_PER_POLL = 2;
 
     private static final byte[] EMPTY = new byte[0];
 
@@ -101,14 +99,18 @@ final class Uploads {
         }
         wakeNs = underWay.isEmpty() ? Alarm.NEVER : nowNs + Transfer.LOOK_NS;
         int work = 0;
-        for (int left = underWay.size(); left > 0 && work < CHUNKS_PER_POLL; left--) {
+        int passed = 0;
+        while (passed++ < underWay.size() && work < PayloadLimits.CHUNKS_PER_POLL) {
             turn = (turn + 1) % underWay.size();
             final Upload upload = underWay.get(turn);
             if (upload.isWanted
                     && !upload.isOver()
                     && upload.slot.phase() != RequestSlot.Phase.REFUSED) {
                 output.viewPayload(upload.call.attachment, view);
-                work += sendChunk(nowNs, upload);
+                if (sendChunk(nowNs, upload) > 0) {
+                    work++;
+                    passed = 0;
+                }
                 view.wrap(EMPTY);
             }
         }

@@ -58,6 +58,7 @@ public final class PayloadChannels {
         return "aeron:udp?endpoint="
                 + endpoint
                 + terms(pair)
+                + FrameLengths.towards(endpoint)
                 + "|response-correlation-id="
                 + answerSubscriptionRegistrationId;
     }
@@ -69,12 +70,13 @@ public final class PayloadChannels {
 
     /** Returns the channel on which a worker responds to the client behind a Run image. */
     public static String answerPublication(
-            final StreamPair pair, final String endpoint, final long runImageCorrelationId) {
+            final StreamPair pair, final String endpoint, final Image runs) {
         return "aeron:udp?control-mode=response|control="
                 + answerControl(endpoint)
                 + terms(pair)
+                + FrameLengths.inResponseTo(runs.mtuLength())
                 + "|response-correlation-id="
-                + runImageCorrelationId;
+                + runs.correlationId();
     }
 
     /** Returns the control address of a worker's responses: its endpoint's port plus one. */

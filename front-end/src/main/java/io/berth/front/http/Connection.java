@@ -328,7 +328,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (response.chunks() != null) {
             write(head, this::pull);
         } else if (response.body().length > SLICE) {
-            write(head, () -> writeSlices(response.body(), 0, this::endBody));
+            channel.write(head, channel.voidPromise());
+            writeSlices(response.body(), 0, this::endBody);
         } else if (isFrequent(head.status()) && !hasTls) {
             // Bypass the pipeline for speed. The encoder has no special rules for these statuses.
             waitForPeer();

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /** Authenticates requests, passes them to their routes, and turns any failure into a response. */
 final class Dispatcher {
     /** Larger bodies are hashed and parsed in a thread pool, so as not to stall the event loop. */
-    private static final int LARGE_BODY = 64 << 10;
+    private static final int LARGE_BODY = 128 << 10;
 
     private final Routes routes;
     private final Authenticator gate;

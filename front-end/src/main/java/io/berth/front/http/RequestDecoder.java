@@ -23,7 +23,8 @@ final class RequestDecoder extends HttpRequestDecoder {
         super(
                 new HttpDecoderConfig()
                         .setMaxInitialLineLength(MAX_LINE)
-                        .setMaxHeaderSize(MAX_HEADERS));
+                        .setMaxHeaderSize(MAX_HEADERS)
+                        .setMaxChunkSize(MAX_UNASKED_BYTES));
     }
 
     @Override

@@ -59,9 +59,7 @@ final class EchoWorker {
             results =
                     aeron.addExclusivePublication(
                             PayloadChannels.answerPublication(
-                                    StreamPair.SMALL,
-                                    endpoint,
-                                    runs.imageAtIndex(0).correlationId()),
+                                    StreamPair.SMALL, endpoint, runs.imageAtIndex(0)),
                             PayloadChannels.ANSWER_STREAM_ID);
         }
         return results != null && results.isConnected()

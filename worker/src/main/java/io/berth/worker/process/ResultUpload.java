@@ -7,13 +7,13 @@ import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.ResultParts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.AsciiString;
-import java.io.ByteArrayOutputStream;
 import java.util.Base64;
 
 /**
@@ -30,7 +30,7 @@ final class ResultUpload {
     private final NoticeQueue notices;
     private final Channel channel;
     private final boolean isStream;
-    private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+    private final ByteBuf held;
     private ResultParts parts;
     private long length;
     private boolean isTooLarge;
@@ -44,7 +44,13 @@ final class ResultUpload {
         this.notices = notices;
         this.channel = channel;
         isStream = request.headers().contains(MODE, "streaming", true);
-        isTooLarge = !isStream && HttpUtil.getContentLength(request, 0L) > PayloadLimits.WHOLE;
+        final long announced = isStream ? 0 : HttpUtil.getContentLength(request, 0L);
+        isTooLarge = announced > PayloadLimits.WHOLE;
+        // Parts may take a window's memory too, and are copied four more times.
+        held =
+                announced > 0 && announced <= PayloadLimits.WINDOW
+                        ? Unpooled.buffer((int) announced, (int) announced)
+                        : Unpooled.buffer(0, PayloadLimits.INLINE);
         run.contentType = request.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
     }
 
@@ -58,9 +64,8 @@ final class ResultUpload {
         if (isTooLarge || run.state == ProcessRun.State.CONCLUDED) {
             return;
         }
-        final byte[] bytes = ByteBufUtil.getBytes(content);
-        if (!isStream && length <= PayloadLimits.INLINE) {
-            held.writeBytes(bytes);
+        if (!isStream && length <= held.maxCapacity()) {
+            held.writeBytes(content);
             return;
         }
         if (parts == null) {
@@ -69,9 +74,10 @@ final class ResultUpload {
                             notices,
                             run.contentType,
                             () -> channel.eventLoop().execute(this::pace));
-            parts.add(held.toByteArray(), 0, held.size());
-            held.reset();
+            parts.add(held.array(), 0, held.readableBytes());
+            held.clear();
         }
+        final byte[] bytes = ByteBufUtil.getBytes(content);
         parts.add(bytes, 0, bytes.length);
         pace();
     }
@@ -91,7 +97,7 @@ final class ResultUpload {
         if (!type.isEmpty() || !body.isEmpty()) {
             return FunctionError.posted(type.isEmpty() ? null : type, decoded(body));
         }
-        run.result = held.toByteArray();
+        run.result = ByteBufUtil.getBytes(held, 0, held.readableBytes(), false);
         run.resultBytes = length;
         return isTooLarge ? FunctionError.tooLarge() : null;
     }

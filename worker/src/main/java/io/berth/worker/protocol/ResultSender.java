@@ -19,8 +19,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the caller has acknowledged the last byte.
  */
 final class ResultSender {
-    /** Limits the chunks per poll, so that small messages are not delayed. */
-    private static final int CHUNKS_PER_POLL = 2;
 
     /** Above the memory budget, a result is dropped if its caller has been silent for this long. */
     private static final long FORSAKEN_NS = 3_000_000_000L;
@@ -161,10 +159,15 @@ final class ResultSender {
         makeRoom(nowNs);
         isPressed = false;
         int work = 0;
-        for (int left = underWay.size(); left > 0 && work < CHUNKS_PER_POLL; left--) {
+        int passed = 0;
+        while (passed++ < underWay.size() && work < PayloadLimits.CHUNKS_PER_POLL) {
             turn = (turn + 1) % underWay.size();
             final Delivery delivery = underWay.get(turn);
-            work += sendOffer(delivery) + sendChunk(nowNs, delivery);
+            work += sendOffer(delivery);
+            if (sendChunk(nowNs, delivery) > 0) {
+                work++;
+                passed = 0;
+            }
         }
         return work + collectors.poll(registration.settings.resultBudgetBytes());
     }

@@ -38,8 +38,7 @@ final class PayloadPair {
         try {
             registrationId =
                     aeron.asyncAddExclusivePublication(
-                            PayloadChannels.answerPublication(
-                                    kind, endpoint, image.correlationId()),
+                            PayloadChannels.answerPublication(kind, endpoint, image),
                             kind.toClient);
         } catch (final RuntimeException ignored) {
             failed = true; // a caller without a response channel gets no response

@@ -16,7 +16,9 @@ const ACCEPTED =
 /** Characters of a result that the worker takes whole, however slow its caller is. */
 const SHORT = 20_000;
 /** All connections read into it, which is faster than their streams. */
-const INPUT = Buffer.allocUnsafeSlow(65_536);
+const INPUT = Buffer.allocUnsafeSlow(262_144);
+/** Bytes that are searched for heads at a time. A head is shorter. */
+const SEARCHED = 65_536;
 
 class Connection {
   /** @param {(answer: Answer) => void} [onEvent] */
@@ -116,7 +118,7 @@ class Connection {
    */
   receive(data, length) {
     // One character for each byte. Strings are searched without a call into Node's native code.
-    const text = data.toString("latin1", 0, Math.min(length, INPUT.length));
+    const text = data.toString("latin1", 0, Math.min(length, SEARCHED));
     let start = text.startsWith(ACCEPTED) ? ACCEPTED.length : 0;
     if (start > 0) this.onAccepted();
     for (let blank; start < text.length && (blank = text.indexOf("\r\n\r\n", start)) >= 0;) {
