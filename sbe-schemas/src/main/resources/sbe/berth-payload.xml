@@ -38,6 +38,7 @@
       <validValue name="NONE" description="not known">0</validValue>
       <validValue name="RECEIVING" description="payload incomplete">1</validValue>
       <validValue name="RUNNING" description="begun">2</validValue>
+      <validValue name="RETURNED" sinceVersion="4" description="never begins, but its booking continues (rule 65)">3</validValue>
     </enum>
     <composite name="varMessage" description="A whole message of this schema with its header">
       <type name="length" primitiveType="uint32" maxValue="66048"/>
@@ -75,6 +76,7 @@
     <field name="checksum" id="15" type="uint32" description="CRC-32C of the payload"/>
     <field name="requestSlot" id="16" type="uint16" description="request slot of the client, from 0"/>
     <field name="sandboxSlot" id="17" type="uint16" description="slot inside the sandbox, from 0"/>
+    <field name="isPipelined" id="19" type="BooleanType" sinceVersion="4" description="sent before the result of the previous run, which it waits for (rule 65)"/>
     <data name="body" id="18" type="varData" description="at most 65,536 bytes here"/>
   </sbe:message>
   <sbe:message name="RunStatus" id="2" description="Answers a repeated Run that is not finished">

@@ -9,7 +9,9 @@ SANDBOX = uuid.uuid4().hex
 
 
 def handler(event: dict[str, int], context: Any) -> dict[str, Any]:
-    sum(i * i for i in range(100_000))
+    if "exit" in event:
+        os._exit(event["exit"])
+    sum(i * i for i in range(event.get("steps", 100_000)))
     depth = event.get("depth", 0)
     if depth == 0:
         return {"sandbox": SANDBOX, "depth": 0}

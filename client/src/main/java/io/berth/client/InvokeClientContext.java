@@ -21,6 +21,12 @@ public final class InvokeClientContext implements Cloneable {
     /** The system property that turns bookings on or off; BERTH_CLIENT_BOOKINGS does the same. */
     public static final String BOOKINGS = "berth.client.bookings";
 
+    /**
+     * The system property that overrides {@link ClientSettings#pipelining}, as
+     * BERTH_CLIENT_PIPELINING does.
+     */
+    public static final String PIPELINING = "berth.client.pipelining";
+
     private enum Choice {
         OFF,
         ON
@@ -60,7 +66,9 @@ public final class InvokeClientContext implements Cloneable {
         if (bookings == null) {
             bookings = bookingsOfProcess();
         }
-        settings = settings.withBookings(bookings);
+        settings =
+                settings.withBookings(bookings)
+                        .with(draft -> draft.pipelining = isOn(PIPELINING, draft.pipelining));
         if (entropy == null) {
             entropy = new SecureRandom()::nextLong;
         }
@@ -72,10 +80,14 @@ public final class InvokeClientContext implements Cloneable {
     }
 
     private boolean bookingsOfProcess() {
+        return isOn(BOOKINGS, settings.bookings());
+    }
+
+    private static boolean isOn(final String property, final boolean otherwise) {
         final Choice choice =
                 new ProcessProperties(new Properties(), System.getenv(), System.getProperties())
-                        .choice(BOOKINGS, Choice.class, null);
-        return choice == null ? settings.bookings() : choice == Choice.ON;
+                        .choice(property, Choice.class, null);
+        return choice == null ? otherwise : choice == Choice.ON;
     }
 
     /** Returns an independent copy. */

@@ -12,6 +12,16 @@ class InvokeClientContextTest {
     @AfterEach
     void clear() {
         System.clearProperty(InvokeClientContext.BOOKINGS);
+        System.clearProperty(InvokeClientContext.PIPELINING);
+    }
+
+    @Test
+    void shouldTurnOnlyPipeliningOffByItsProperty() {
+        final InvokeClientContext context = new InvokeClientContext();
+        assertEquals(true, context.settings().pipelining());
+        System.setProperty(InvokeClientContext.PIPELINING, "off");
+        assertEquals(true, isBooking(context));
+        assertEquals(false, context.settings().pipelining());
     }
 
     @Test

@@ -98,7 +98,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         ? null
                         : new CertificateDirectory(settings.tlsDirectory(), Clock.systemUTC(), log);
         accessLog = settings.accessLog() == null ? null : openAccessLog();
-        cell = new CellClients(new ClusterHandle(settings.ingress(), settings.keyFile()), log);
+        cell =
+                new CellClients(
+                        new ClusterHandle(settings.ingress(), settings.keyFile()),
+                        settings.pipelining(),
+                        log);
         secondClient = new OnDemandClient(cell::connectForCalls);
         control = new ControlPlane(cell, log);
         nameTenants();

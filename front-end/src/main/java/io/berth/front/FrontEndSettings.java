@@ -1,5 +1,6 @@
 package io.berth.front;
 
+import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.warmup.WarmUpSettings;
@@ -53,7 +54,8 @@ public record FrontEndSettings(
         TraceSettings tracing,
         Hosts hosts,
         Path tlsDirectory,
-        WarmUpSettings warmUp) {
+        WarmUpSettings warmUp,
+        boolean pipelining) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
@@ -69,6 +71,11 @@ public record FrontEndSettings(
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long DAY = TimeUnit.DAYS.toNanos(1);
+
+    private enum Switch {
+        OFF,
+        ON
+    }
 
     private enum AtLimit {
         REFUSE,
@@ -123,7 +130,9 @@ public record FrontEndSettings(
                         TraceSettings.read(properties),
                         hosts(properties),
                         tlsDirectory,
-                        WarmUpSettings.read(properties, Duration.ofSeconds(15)));
+                        WarmUpSettings.read(properties, Duration.ofSeconds(15)),
+                        properties.choice(InvokeClientContext.PIPELINING, Switch.class, Switch.ON)
+                                == Switch.ON);
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
         if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {

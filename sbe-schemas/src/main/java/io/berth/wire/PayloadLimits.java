@@ -19,6 +19,9 @@ public final class PayloadLimits {
      */
     public static final int CHUNKS_PER_POLL = 8;
 
+    /** The maximum size of a payload that may wait at its worker (rule 65). */
+    public static final int PIPELINED = 8 << 10;
+
     /** The flow control window: how far a sender may be ahead of its receiver. */
     public static final int WINDOW = 256 << 10;
 

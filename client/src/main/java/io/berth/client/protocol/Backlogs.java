@@ -37,7 +37,7 @@ final class Backlogs {
         if (line == null || !core.session.knowsAdvice() || nowNs >= call.beginByNs) {
             return false;
         }
-        final boolean isAboveLimit = !call.request.mayWait() && excess(nowNs, line) > 0;
+        final boolean isAboveLimit = !call.request.mayWait() && line.aboveLimit(nowNs) > 0;
         if (!isAboveLimit && !staysHeld(nowNs, call)) {
             return false;
         }
@@ -87,10 +87,6 @@ final class Backlogs {
         core.requestNext(line);
     }
 
-    private static long excess(final long nowNs, final Line line) {
-        return line.window.aboveLimit(nowNs, line.impatient.waiting());
-    }
-
     /** Defers the rejection to the next poll, or a callback that calls again would recurse. */
     private void trimSoon(final Line line) {
         if (!line.awaitsTrim) {
@@ -117,8 +113,8 @@ final class Backlogs {
     /** Rejects the newest calls above the limit, as the cluster would. */
     private void trim(final long nowNs, final Line line) {
         final Rejection rejection = line.window.atLimit;
-        for (long left = excess(nowNs, line);
-                left > 0 && excess(nowNs, line) > 0 && line.impatient.hasHeld();
+        for (long left = line.aboveLimit(nowNs);
+                left > 0 && line.aboveLimit(nowNs) > 0 && line.impatient.hasHeld();
                 left--) {
             final Call call = line.lastHeld(line.impatient);
             line.meter.throttled++;

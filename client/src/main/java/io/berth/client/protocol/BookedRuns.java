@@ -2,6 +2,7 @@ package io.berth.client.protocol;
 
 import io.berth.client.protocol.BookingPool.Line;
 import io.berth.client.protocol.RequestSlot.Phase;
+import io.berth.schemas.payload.RunStatusDecoder;
 import io.berth.wire.BookingMark;
 
 /**
@@ -79,8 +80,15 @@ final class BookedRuns {
     }
 
     /** Reuses or releases a booking whose run has finished. The caller is notified afterwards. */
-    void onResult(final long nowNs, final RequestSlot slot) {
-        if (slot.loggedEnd != null || slot.call.cancelRequested) {
+    void onResult(final long nowNs, final RequestSlot slot, final long runNs) {
+        if (slot.follower != null) {
+            core.pipelines.promote(nowNs, slot, runNs);
+            if (!keepsAnotherWaiting(nowNs, slot.line) && !slot.line.window.hasSurplus(nowNs)) {
+                core.pipelines.fill(nowNs, slot, runNs);
+            }
+        } else if (slot.loggedEnd == null && slot.call.cancelRequested && slot.cancelsSent == 0) {
+            sender.cancelOpen(nowNs, slot);
+        } else if (slot.loggedEnd != null || slot.call.cancelRequested) {
             sender.free(slot, true); // the booking ends with this run, or has already ended
         } else if (keepsAnotherWaiting(nowNs, slot.line)) {
             sender.free(slot, false); // the slot's next request ends the booking (rule 12)
@@ -88,6 +96,7 @@ final class BookedRuns {
             sender.cancelOpen(nowNs, slot);
         } else {
             next(nowNs, slot);
+            core.pipelines.fill(nowNs, slot, runNs);
         }
     }
 
@@ -167,7 +176,8 @@ final class BookedRuns {
         }
         core.calls.move(call, Call.State.IN_SLOT);
         final Placement placement = slot.placement;
-        placement.sequence++;
+        placement.sequence += slot.skipsRun ? 2 : 1;
+        slot.skipsRun = false;
         slot.call = call;
         slot.enter(Phase.PLACED);
         slot.payloadLeft = false;
@@ -209,7 +219,6 @@ final class BookedRuns {
     void onNeverBegun(final long nowNs, final RequestSlot slot, final boolean isPlacedAgain) {
         final Call call = slot.call;
         final Line line = slot.line;
-        call.outcome.attempts--;
         if (isPlacedAgain) {
             slot.booked = false;
             slot.payloadLeft = false;
@@ -226,6 +235,32 @@ final class BookedRuns {
         } else {
             sender.free(slot, true);
         }
+        putBack(nowNs, line, call);
+    }
+
+    /** Handles a run that its worker has returned without ending the booking (rule 65). */
+    void onReturned(final long nowNs, final RunStatusDecoder message) {
+        final RequestSlot slot = core.slots.find(message.requestSlot());
+        if (slot == null || !slot.awaitsBookedRun(message.token(), message.sequence())) {
+            core.counters.ignored++;
+            return;
+        }
+        slot.line.noFollowerBeforeNs = nowNs + Pipelines.PAUSE_NS;
+        core.pipelines.takeBack(slot);
+        final Call call = slot.call;
+        if (message.sequence() > slot.placement.sequence || call.cancelRequested) {
+            // A Cancel may have waited for the follower. The end of the booking tells its outcome.
+            sender.poll(nowNs, slot);
+        } else {
+            putBack(nowNs, slot.line, call);
+            next(nowNs, slot);
+        }
+    }
+
+    /** Makes a call whose run never began the next one to be served. */
+    void putBack(final long nowNs, final Line line, final Call call) {
+        call.outcome.attempts--;
+        core.alarm.at(call.beginByNs);
         call.slot = null;
         if (line == null || !begin(nowNs, line, call)) {
             core.calls.move(call, Call.State.QUEUED);

@@ -108,6 +108,7 @@ final class BookingPool {
         long reportIntervalNs = DemandReports.SHORTEST_INTERVAL_NS;
         final Overload overload = new Overload();
         boolean awaitsTrim;
+        long noFollowerBeforeNs = Long.MIN_VALUE;
 
         /** The CPU that one call needs, in millicores, as last reported. */
         int cpuShare;
@@ -129,7 +130,12 @@ final class BookingPool {
         }
 
         int backlog() {
-            return patient.waiting() + impatient.waiting();
+            return patient.backlog() + impatient.backlog();
+        }
+
+        /** Returns by how much the running calls and those that may not wait exceed the limit. */
+        long aboveLimit(final long nowNs) {
+            return window.aboveLimit(nowNs, impatient.backlog());
         }
 
         boolean hasHeld() {

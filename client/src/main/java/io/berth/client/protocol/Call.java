@@ -12,6 +12,8 @@ final class Call {
         BACKOFF,
         /** Waits without its own request, because an open request may return a booking. */
         HELD,
+        /** Was sent behind the current run of a booking, so it may have run. */
+        PIPELINED,
         /** Has an open request, or runs under a booking. */
         IN_SLOT
     }

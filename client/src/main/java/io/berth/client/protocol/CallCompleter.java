@@ -88,6 +88,26 @@ final class CallCompleter {
         }
     }
 
+    /** Retries a call whose worker is lost if that is safe, and otherwise finishes it. */
+    void onLoss(final long nowNs, final Call call, final boolean mayHaveRun) {
+        if (mayHaveRun) {
+            call.outcome.workersLost++;
+        }
+        // A call that may have crashed two workers could crash them all.
+        final boolean mayRepeat = call.mayRunAgain() && call.outcome.workersLost < 2;
+        if ((!mayHaveRun || mayRepeat) && retry(nowNs, call, 0)) {
+            call.outcome.repeatedAfterLoss |= mayHaveRun;
+            call.earlierUnknown = mayHaveRun ? EndReason.WORKER_LOST : call.earlierUnknown;
+            return;
+        }
+        final boolean cancelled = call.cancelRequested;
+        end(
+                nowNs,
+                call,
+                mayHaveRun ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN,
+                cancelled && !mayHaveRun ? EndReason.CANCELLED : EndReason.WORKER_LOST);
+    }
+
     /** Schedules a retry if the attempt limit, retry budget and deadline allow it (rule 13). */
     boolean retry(final long nowNs, final Call call, final long retryAfterNs) {
         final long base = backoffNs(call.outcome.attempts);

@@ -37,6 +37,7 @@ final class CallQueue {
 
     /** Opens requests for waiting calls while there are free slots. */
     int startQueued(final long nowNs) {
+        settleFollowers(nowNs);
         int started = 0;
         while (core.session.isReady()) {
             final Call call = core.calls.first();
@@ -67,6 +68,49 @@ final class CallQueue {
         return started;
     }
 
+    /** Queues or finishes the calls that have ceased to follow a run. */
+    private void settleFollowers(final long nowNs) {
+        while (!core.pipelines.neverBegun.isEmpty()) {
+            final Call call = core.pipelines.neverBegun.remove();
+            if (call.cancelRequested) {
+                completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.CANCELLED);
+            } else {
+                booked.putBack(nowNs, core.bookings.lineOf(nowNs, call), call);
+            }
+        }
+        while (!core.pipelines.lost.isEmpty()) {
+            completer.onLoss(nowNs, core.pipelines.lost.remove(), true);
+        }
+    }
+
+    /** Finishes every open call, because the client is closing. */
+    void endAll(final long nowNs) {
+        for (int i = 0; i < core.slots.granted(); i++) {
+            final RequestSlot slot = core.slots.at(i);
+            if (slot.follower != null) {
+                core.pipelines.detach(slot);
+            }
+        }
+        core.pipelines.neverBegun.clear();
+        core.pipelines.lost.clear();
+        for (int i = 0; i < core.calls.used(); i++) {
+            final Call call = core.calls.at(i);
+            if (call.state != Call.State.FREE) {
+                final boolean mayRun =
+                        call.state == Call.State.PIPELINED
+                                || call.state == Call.State.IN_SLOT && call.slot.payloadLeft;
+                if (call.slot != null) {
+                    sender.forget(call.slot);
+                }
+                completer.end(
+                        nowNs,
+                        call,
+                        mayRun ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN,
+                        EndReason.CLIENT_CLOSED);
+            }
+        }
+    }
+
     /** Rejects a call whose deadline is earlier than the end of the leader's hold. */
     void endHeld(final long nowNs, final Call call) {
         final Rejection word = hold.word();
@@ -90,7 +134,9 @@ final class CallQueue {
         final RequestSlot slot = call.state == Call.State.IN_SLOT ? call.slot : null;
         final boolean mayRun = slot != null && slot.payloadLeft;
         if (slot != null) {
-            if (slot.loggedEnd != null) {
+            if (slot.follower != null) {
+                core.pipelines.promote(nowNs, slot, 0);
+            } else if (slot.loggedEnd != null) {
                 sender.free(slot, true);
             } else {
                 sender.cancelOpen(nowNs, slot);
@@ -117,7 +163,7 @@ final class CallQueue {
     void endWaiting(final long nowNs, final EndReason reason) {
         for (int i = 0; i < core.calls.used(); i++) {
             final Call call = core.calls.at(i);
-            if (call.state != Call.State.FREE && call.state != Call.State.IN_SLOT) {
+            if (CallTable.isWaiting(call.state)) {
                 completer.end(nowNs, call, ClientEnd.NOT_RUN, reason);
             }
         }
@@ -141,33 +187,44 @@ final class CallQueue {
             final Call call = slot.isSpare() ? null : slot.call;
             final boolean left = slot.booked ? slot.payloadLeft : slot.invokeLeft;
             final boolean mayRun = slot.payloadLeft;
+            final Call follower = slot.follower == null ? null : core.pipelines.detach(slot);
+            final long followerId = follower == null ? 0 : follower.callId;
             sender.forget(slot);
             slot.reset();
             if (call != null) {
-                call.slot = null;
-                if (!left
-                        || (call.mayRunAgain()
-                                && !call.cancelRequested
-                                && nowNs < call.beginByNs)) {
-                    call.earlierUnknown = mayRun ? EndReason.UNKNOWN_CLIENT : call.earlierUnknown;
-                    booked.queue(nowNs, call);
-                    core.alarm.at(call.beginByNs);
-                } else {
-                    completer.end(
-                            nowNs,
-                            call,
-                            mayRun ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN,
-                            EndReason.UNKNOWN_CLIENT);
-                }
+                onClientIdLost(nowNs, call, left, mayRun);
+            }
+            // The callback of the first call may have closed the client.
+            if (core.calls.find(followerId) != null) {
+                onClientIdLost(nowNs, follower, true, true);
             }
         }
         core.slots.reset();
+    }
+
+    private void onClientIdLost(
+            final long nowNs, final Call call, final boolean left, final boolean mayRun) {
+        call.slot = null;
+        if (!left || (call.mayRunAgain() && !call.cancelRequested && nowNs < call.beginByNs)) {
+            call.earlierUnknown = mayRun ? EndReason.UNKNOWN_CLIENT : call.earlierUnknown;
+            booked.queue(nowNs, call);
+            core.alarm.at(call.beginByNs);
+        } else {
+            completer.end(
+                    nowNs,
+                    call,
+                    mayRun ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN,
+                    EndReason.UNKNOWN_CLIENT);
+        }
     }
 
     void pollSlots(final long nowNs) {
         for (RequestSlot slot = core.slots.nextWatched(0);
                 slot != null;
                 slot = core.slots.nextWatched(slot.index + 1)) {
+            if (slot.follower != null) {
+                pollFollower(nowNs, slot);
+            }
             final Call call = slot.call;
             if (slot.loggedEnd != null
                     && nowNs >= Math.min(slot.resultLimitNs, call.deadlineAtNs)) {
@@ -186,6 +243,16 @@ final class CallQueue {
         }
     }
 
+    private void pollFollower(final long nowNs, final RequestSlot slot) {
+        final Call call = slot.follower;
+        if (nowNs < call.deadlineAtNs) {
+            core.alarm.at(call.deadlineAtNs);
+        } else {
+            final EndReason reason = lateReason(nowNs, call);
+            completer.end(nowNs, core.pipelines.detach(slot), ClientEnd.UNKNOWN, reason);
+        }
+    }
+
     /** Checks the timers of all waiting calls. */
     void pollCalls(final long nowNs) {
         if (nowNs < nextScanNs) {
@@ -197,6 +264,7 @@ final class CallQueue {
             final Call call = core.calls.at(i);
             switch (call.state) {
                 case FREE:
+                case PIPELINED:
                 case IN_SLOT:
                     break;
                 default:

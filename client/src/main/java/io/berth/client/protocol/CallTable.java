@@ -88,7 +88,7 @@ final class CallTable {
         return calls[index];
     }
 
-    private static boolean isWaiting(final Call.State state) {
+    static boolean isWaiting(final Call.State state) {
         return state == Call.State.RESOLVING
                 || state == Call.State.QUEUED
                 || state == Call.State.BACKOFF

@@ -22,6 +22,7 @@ final class ClientCore {
     final Uploads uploads;
     final Downloads downloads;
     final DemandReports reports = new DemandReports(this);
+    final Pipelines pipelines = new Pipelines(this);
 
     /** The encoding buffer for messages to the cluster; send each before encoding the next. */
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer(BUFFER_LENGTH);

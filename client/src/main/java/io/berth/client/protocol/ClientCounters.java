@@ -12,6 +12,7 @@ public final class ClientCounters {
     long resyncs;
     long invokesResent;
     long runsResent;
+    long pipelined;
     long retries;
     long releases;
     long refusals;
@@ -75,5 +76,10 @@ public final class ClientCounters {
     /** Returns the number of messages that matched no open request, or not its current phase. */
     public long ignored() {
         return ignored;
+    }
+
+    /** Returns the number of runs that were sent before the result of the previous run. */
+    public long pipelined() {
+        return pipelined;
     }
 }

@@ -75,10 +75,11 @@ public final class ClientProtocol {
         sender = new RequestSender(core);
         completer = new CallCompleter(core);
         booked = new BookedRuns(core, sender);
-        responses = new ResponseHandler(core, sender, completer, acks, booked);
+        names = new NameResolver(core, completer, booked);
+        responses = new ResponseHandler(core, sender, completer, acks, booked, names);
         workers = new WorkerMessages(core, responses);
         heldCalls = new HeldCallsReport(core);
-        names = new NameResolver(core, completer, booked);
+
         backlogs = new Backlogs(core, completer, booked);
         queue = new CallQueue(core, sender, completer, responses, booked, hold, backlogs);
     }
@@ -160,7 +161,11 @@ public final class ClientProtocol {
             return;
         }
         final RequestSlot slot = call.slot;
-        if (call.state == Call.State.IN_SLOT && slot.payloadLeft) {
+        if (call.state == Call.State.PIPELINED) {
+            call.cancelRequested = true; // It takes effect when the run begins or is returned.
+        } else if (call.state == Call.State.IN_SLOT && slot.call != call) {
+            core.counters.ignored++; // The call has its result, which its caller gets next.
+        } else if (call.state == Call.State.IN_SLOT && slot.payloadLeft) {
             call.cancelRequested = true;
             if (slot.loggedEnd == null) {
                 slot.logDelayNs = core.settings.resendNs();
@@ -222,20 +227,7 @@ public final class ClientProtocol {
         }
         final boolean wasReady = core.session.isReady();
         core.session.state = ClientSession.State.CLOSED;
-        for (int i = 0; i < core.calls.used(); i++) {
-            final Call call = core.calls.at(i);
-            if (call.state != Call.State.FREE) {
-                final boolean mayRun = call.state == Call.State.IN_SLOT && call.slot.payloadLeft;
-                if (call.slot != null) {
-                    sender.forget(call.slot);
-                }
-                completer.end(
-                        nowNs,
-                        call,
-                        mayRun ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN,
-                        EndReason.CLIENT_CLOSED);
-            }
-        }
+        queue.endAll(nowNs);
         goodbyePending = wasReady;
         pollClosed(nowNs);
     }

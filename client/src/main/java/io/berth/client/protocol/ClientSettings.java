@@ -24,6 +24,8 @@ import java.util.function.Consumer;
  * @param bookings whether calls may run under bookings, which saves a Raft log entry per call.
  * @param runsOutlive whether started runs continue if this client dies, so that another can fetch
  *     their results. Streamed runs continue only under a booking.
+ * @param pipelining whether, under a backlog, the next run of a booking may wait at its worker. If
+ *     that worker dies, the outcome of such a run is unknown.
  */
 public record ClientSettings(
         int slotsWanted,
@@ -40,7 +42,8 @@ public record ClientSettings(
         int retryBurst,
         long retryBaseNs,
         boolean bookings,
-        boolean runsOutlive) {
+        boolean runsOutlive,
+        boolean pipelining) {
     private static final long MS = 1_000_000L;
 
     /** The maximum number of request slots of one client. */
@@ -60,6 +63,42 @@ public record ClientSettings(
         check("retryPercent", retryPercent, 0, 1_000);
         check("retryBurst", retryBurst, 0, 1 << 20);
         check("retryBaseNs", retryBaseNs, MS, 60_000 * MS);
+    }
+
+    /** Creates settings with pipelining enabled. */
+    public ClientSettings(
+            final int slotsWanted,
+            final int maxQueuedCalls,
+            final int maxFunctions,
+            final long resendNs,
+            final long resendMaxNs,
+            final long leaderChangeJitterNs,
+            final long resyncIntervalNs,
+            final long probeIntervalNs,
+            final long resultWaitNs,
+            final int maxAttempts,
+            final int retryPercent,
+            final int retryBurst,
+            final long retryBaseNs,
+            final boolean bookings,
+            final boolean runsOutlive) {
+        this(
+                slotsWanted,
+                maxQueuedCalls,
+                maxFunctions,
+                resendNs,
+                resendMaxNs,
+                leaderChangeJitterNs,
+                resyncIntervalNs,
+                probeIntervalNs,
+                resultWaitNs,
+                maxAttempts,
+                retryPercent,
+                retryBurst,
+                retryBaseNs,
+                bookings,
+                runsOutlive,
+                true);
     }
 
     /** Creates settings with bookings enabled and {@code runsOutlive} off. */
@@ -162,5 +201,6 @@ public record ClientSettings(
         public long retryBaseNs = 20 * MS;
         public boolean bookings = true;
         public boolean runsOutlive;
+        public boolean pipelining = true;
     }
 }

@@ -120,7 +120,7 @@ final class DemandReports {
                     .functionId(line.functionId)
                     .running(line.window.running())
                     .backlog(line.backlog())
-                    .backlogWithoutMayWait(line.impatient.waiting());
+                    .backlogWithoutMayWait(line.impatient.backlog());
             line.meter.writeTo(nowNs, entries);
             line.reportedNs = nowNs;
             line.reportIntervalNs = Math.min(LONGEST_INTERVAL_NS, 2 * line.reportIntervalNs);

@@ -146,4 +146,31 @@ final class NameResolver {
                 .name(entry.name);
         return core.ask(resolve.encodedLength());
     }
+
+    /** Resolves the name once more, because the function may have been deleted and recreated. */
+    boolean resolveAgain(final long nowNs, final Call call) {
+        final FunctionNames.Entry entry = core.functions.find(call.request.functionHandle());
+        if (entry == null
+                || call.resolvedAgain
+                || call.cancelRequested
+                || nowNs >= call.beginByNs) {
+            return false;
+        }
+        if (entry.leadsTo(call.functionId)) {
+            core.functions.forget(entry);
+        }
+        call.resolvedAgain = true;
+        call.slot = null;
+        call.functionId = 0;
+        core.calls.move(call, Call.State.RESOLVING);
+        if (entry.resolved) {
+            entry.route(call);
+            booked.queue(nowNs, call);
+        } else if (entry.askAtNs == Alarm.NEVER) {
+            entry.askAtNs = nowNs;
+            entry.delayNs = core.settings.resendNs();
+            core.alarm.at(nowNs);
+        }
+        return true;
+    }
 }

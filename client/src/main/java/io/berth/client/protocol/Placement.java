@@ -40,6 +40,9 @@ public final class Placement {
     /** The newest version of the payload schema that the worker is known to read. */
     public int workerVersion = 1;
 
+    /** Whether the run is sent before the result of the previous one, and waits at the worker. */
+    public boolean isPipelined;
+
     /** Copies the message's fields. {@code workerEndpoint} is its endpoint, already decoded. */
     public void set(final PlacedDecoder message, final String workerEndpoint) {
         clientId = message.clientId();
@@ -91,6 +94,7 @@ public final class Placement {
         kind = other.kind;
         endpoint = other.endpoint;
         workerVersion = other.workerVersion;
+        isPipelined = other.isPipelined;
         System.arraycopy(other.mac, 0, mac, 0, MAC_LENGTH);
     }
 }

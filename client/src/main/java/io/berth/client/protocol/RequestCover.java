@@ -11,6 +11,9 @@ package io.berth.client.protocol;
 final class RequestCover {
     final boolean mayWait;
 
+    /** The calls that wait at their workers, and so need no request. */
+    int pipelined;
+
     private int waiting;
     private int held;
     private int asking;
@@ -35,8 +38,8 @@ final class RequestCover {
         return waiting > 0;
     }
 
-    int waiting() {
-        return waiting;
+    int backlog() {
+        return waiting + pipelined;
     }
 
     boolean isAsking() {

@@ -140,6 +140,7 @@ final class RequestSender {
 
     /** Withdraws the slot's request or booking from the calls that wait for a booking. */
     private void leaveLine(final RequestSlot slot) {
+        core.pipelines.lose(slot);
         if (slot.call != null && slot.call.line != null) {
             slot.call.line.remove(slot.call);
         }
@@ -355,7 +356,8 @@ final class RequestSender {
             if ((slot.pending & RequestSlot.INVOKE) != 0) {
                 flushInvoke(nowNs, slot);
             }
-            if ((slot.pending & RequestSlot.CANCEL) != 0) {
+            // A Cancel names only the booking, so it could end the run of a follower.
+            if ((slot.pending & RequestSlot.CANCEL) != 0 && slot.follower == null) {
                 flushCancel(nowNs, slot);
             }
             if ((slot.pending & RequestSlot.RELEASE) != 0) {
@@ -450,6 +452,9 @@ final class RequestSender {
         slot.payloadLeft |= !slot.call.request.isLarge();
         if (++slot.runsSent > 1) {
             core.counters.runsResent++;
+            if (slot.follower != null) {
+                core.pipelines.send(slot);
+            }
             if (slot.logAtNs == Alarm.NEVER && slot.booked && slot.loggedEnd == null) {
                 armResync(nowNs, slot); // the worker may be lost, which only the leader can confirm
             }

@@ -132,6 +132,17 @@ final class RequestSlot {
     /** The placement is a booking, and its sequence field numbers the latest run. */
     boolean booked;
 
+    /** The call that was sent behind the booking's current run, or null. */
+    Call follower;
+
+    long followerSentNs;
+
+    /** The outcome of the last run, once the cluster has reported the end of the booking. */
+    InvocationState bookingEnd;
+
+    /** The next run number belongs to a former follower. */
+    boolean skipsRun;
+
     long idleSinceNs;
 
     /** The next idle booking of the same function, which was used less recently. */
@@ -180,6 +191,16 @@ final class RequestSlot {
         return call != null && call == nobody;
     }
 
+    /** Whether the slot's call or its follower was sent as this run of an open booking. */
+    boolean awaitsBookedRun(final long token, final long run) {
+        return booked
+                && call != null
+                && runsSent > 0
+                && loggedEnd == null
+                && token == placement.token
+                && (run == placement.sequence || follower != null && run == placement.sequence + 1);
+    }
+
     /** Detaches the call and keeps the booking for any other call until {@code untilNs}. */
     void leaveToAny(final long untilNs) {
         if (nobody == null) {
@@ -225,6 +246,7 @@ final class RequestSlot {
         loggedEnd = null;
         resultLimitNs = Alarm.NEVER;
         booked = false;
+        skipsRun = false;
         isAtLimit = false;
         wasSpare = false;
     }

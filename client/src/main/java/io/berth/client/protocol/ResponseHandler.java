@@ -30,6 +30,7 @@ final class ResponseHandler {
     private final CallCompleter completer;
     private final PendingAcks acks;
     private final BookedRuns booked;
+    private final NameResolver names;
 
     /** Holds the rejection being handled, and the start failure that was reported before it. */
     private final Rejection rejection = new Rejection();
@@ -39,12 +40,14 @@ final class ResponseHandler {
             final RequestSender sender,
             final CallCompleter completer,
             final PendingAcks acks,
-            final BookedRuns booked) {
+            final BookedRuns booked,
+            final NameResolver names) {
         this.core = core;
         this.sender = sender;
         this.completer = completer;
         this.acks = acks;
         this.booked = booked;
+        this.names = names;
     }
 
     // ---- from the cluster
@@ -78,6 +81,8 @@ final class ResponseHandler {
         if (slot.phase() == Phase.BOOKED) {
             slot.line.removeIdle(slot);
         }
+        core.pipelines.lose(slot);
+        slot.skipsRun = false;
         final boolean isAtOnce = slot.phase() == Phase.SENT;
         // The cluster issues a newer token only if no run started under the older one (rules 20 and
         // 23).
@@ -210,7 +215,7 @@ final class ResponseHandler {
             return;
         }
         call.outcome.rejection.copyFrom(rejection);
-        if (reason == RejectReason.UNKNOWN_FUNCTION && resolveAgain(nowNs, call)) {
+        if (reason == RejectReason.UNKNOWN_FUNCTION && names.resolveAgain(nowNs, call)) {
             return;
         }
         final boolean retriable = retryAfterNs > 0 && reason != RejectReason.CANCELLED;
@@ -280,10 +285,19 @@ final class ResponseHandler {
                 slot.payloadLeft
                         && message.token() == slot.placement.token
                         && (!isKnown || slot.placement.sequence <= lastRun);
+        if (isKnown && lastRun <= slot.placement.sequence) {
+            core.pipelines.takeBack(slot);
+        }
         if (!mayHaveRun) {
             sendAgain(nowNs, slot, false);
         } else if (isKnown && message.end() != InvocationState.LOST) {
-            seekResult(nowNs, slot, message.end());
+            slot.bookingEnd = message.end();
+            seekResult(
+                    nowNs,
+                    slot,
+                    lastRun > slot.placement.sequence
+                            ? InvocationState.COMPLETED
+                            : slot.bookingEnd);
         } else {
             onLoggedLoss(nowNs, slot, true);
         }
@@ -348,7 +362,7 @@ final class ResponseHandler {
             if (message.actingVersion() >= ResultDecoder.cpuShareSinceVersion()) {
                 slot.line.cpuShare = message.cpuShare();
             }
-            booked.onResult(nowNs, slot);
+            booked.onResult(nowNs, slot, message.durationNs());
         } else {
             sender.free(slot, true);
         }
@@ -363,6 +377,10 @@ final class ResponseHandler {
     }
 
     void onRunStatus(final long nowNs, final RunStatusDecoder message) {
+        if (message.state() == RunState.RETURNED) {
+            booked.onReturned(nowNs, message);
+            return;
+        }
         final RequestSlot slot =
                 findRun(message.requestSlot(), message.sequence(), message.token());
         final RunState state = message.state();
@@ -466,6 +484,7 @@ final class ResponseHandler {
      */
     private void sendAgain(final long nowNs, final RequestSlot slot, final boolean isPlacedAgain) {
         final Call call = slot.call;
+        core.pipelines.takeBack(slot);
         if (call.cancelRequested) {
             sender.free(slot, !isPlacedAgain);
             completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.CANCELLED);
@@ -489,22 +508,7 @@ final class ResponseHandler {
     private void onLoggedLoss(final long nowNs, final RequestSlot slot, final boolean mayHaveRun) {
         final Call call = slot.call;
         sender.free(slot, true);
-        if (mayHaveRun) {
-            call.outcome.workersLost++;
-        }
-        // A call that may have crashed two workers could crash them all.
-        final boolean mayRepeat = call.mayRunAgain() && call.outcome.workersLost < 2;
-        if ((!mayHaveRun || mayRepeat) && completer.retry(nowNs, call, 0)) {
-            call.outcome.repeatedAfterLoss |= mayHaveRun;
-            call.earlierUnknown = mayHaveRun ? EndReason.WORKER_LOST : call.earlierUnknown;
-            return;
-        }
-        final boolean cancelled = call.cancelRequested;
-        completer.end(
-                nowNs,
-                call,
-                mayHaveRun ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN,
-                cancelled && !mayHaveRun ? EndReason.CANCELLED : EndReason.WORKER_LOST);
+        completer.onLoss(nowNs, call, mayHaveRun);
     }
 
     private void seekResult(final long nowNs, final RequestSlot slot, final InvocationState end) {
@@ -524,35 +528,12 @@ final class ResponseHandler {
     private void finish(
             final long nowNs, final RequestSlot slot, final ClientEnd end, final EndReason reason) {
         final Call call = slot.call;
-        sender.free(slot, true);
+        if (slot.follower != null && slot.loggedEnd != null) {
+            core.pipelines.promote(nowNs, slot, 0);
+        } else {
+            sender.free(slot, true);
+        }
         completer.end(nowNs, call, end, reason);
-    }
-
-    /** Resolves the name once more, because the function may have been deleted and recreated. */
-    private boolean resolveAgain(final long nowNs, final Call call) {
-        final FunctionNames.Entry entry = core.functions.find(call.request.functionHandle());
-        if (entry == null
-                || call.resolvedAgain
-                || call.cancelRequested
-                || nowNs >= call.beginByNs) {
-            return false;
-        }
-        if (entry.leadsTo(call.functionId)) {
-            core.functions.forget(entry);
-        }
-        call.resolvedAgain = true;
-        call.slot = null;
-        call.functionId = 0;
-        core.calls.move(call, Call.State.RESOLVING);
-        if (entry.resolved) {
-            entry.route(call);
-            booked.queue(nowNs, call);
-        } else if (entry.askAtNs == Alarm.NEVER) {
-            entry.askAtNs = nowNs;
-            entry.delayNs = core.settings.resendNs();
-            core.alarm.at(nowNs);
-        }
-        return true;
     }
 
     private void answered(final long nowNs, final RequestSlot slot) {

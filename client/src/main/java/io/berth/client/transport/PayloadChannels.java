@@ -1,6 +1,8 @@
 package io.berth.client.transport;
 
 import io.aeron.Image;
+import io.aeron.ReservedValueSupplier;
+import io.berth.schemas.payload.RunDecoder;
 import io.berth.wire.PayloadLimits;
 
 /**
@@ -27,6 +29,12 @@ public final class PayloadChannels {
      * random.
      */
     private static final int VERSION_2_TERM_ID = 0x42525402;
+
+    /**
+     * From version 4 on, a worker states its schema version in the reserved value of each frame.
+     */
+    public static final ReservedValueSupplier WORKER_VERSION =
+            (buffer, offset, length) -> RunDecoder.SCHEMA_VERSION;
 
     private PayloadChannels() {}
 

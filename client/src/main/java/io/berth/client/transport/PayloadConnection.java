@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
 import io.berth.client.protocol.TransferOutput;
 import org.agrona.DirectBuffer;
 
@@ -18,6 +19,7 @@ final class PayloadConnection {
     private final Aeron aeron;
     private final StreamPair pair;
     private final BoundedAssembler assembler;
+    private final FragmentHandler fragments = this::onFragment;
     final String endpoint;
 
     private long subscriptionId = Aeron.NULL_VALUE;
@@ -31,6 +33,7 @@ final class PayloadConnection {
     private long incarnation;
     private long formerIncarnation;
     private long retryAtNs;
+    private int statedVersion;
     long lastUsedNs;
 
     PayloadConnection(
@@ -78,7 +81,7 @@ final class PayloadConnection {
     int version() {
         return subscription == null || subscription.hasNoImages()
                 ? TransferOutput.NOT_CONNECTED
-                : PayloadChannels.versionOf(subscription.imageAtIndex(0));
+                : Math.max(statedVersion, PayloadChannels.versionOf(subscription.imageAtIndex(0)));
     }
 
     /** Opens the streams if necessary, receives, and detects a worker that has gone away. */
@@ -111,6 +114,7 @@ final class PayloadConnection {
         subscriptionId = Aeron.NULL_VALUE;
         wasConnected = false;
         wasAnswered = false;
+        statedVersion = 0;
         assembler.clear(); // incomplete messages of the closed streams can never be completed
     }
 
@@ -150,7 +154,7 @@ final class PayloadConnection {
     }
 
     private int receive(final long nowNs) {
-        final int fragments = subscription.poll(assembler, FRAGMENT_LIMIT);
+        final int work = subscription.poll(fragments, FRAGMENT_LIMIT);
         final boolean connected = publication.isConnected();
         final boolean answered = subscription.isConnected();
         if (connected && !wasConnected) {
@@ -163,7 +167,13 @@ final class PayloadConnection {
             retryAtNs = nowNs - openedNs > CONNECT_LIMIT_NS ? nowNs : nowNs + RETRY_NS;
             close();
         }
-        return fragments;
+        return work;
+    }
+
+    private void onFragment(
+            final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        statedVersion = (int) header.reservedValue();
+        assembler.onFragment(buffer, offset, length, header);
     }
 
     private boolean isBroken(final long nowNs, final boolean connected, final boolean answered) {

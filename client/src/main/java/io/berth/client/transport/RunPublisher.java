@@ -9,7 +9,6 @@ import io.berth.schemas.payload.ResultAckEncoder;
 import io.berth.schemas.payload.RunEncoder;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.Crc32c;
-import io.berth.wire.Downgrade;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -101,8 +100,15 @@ public final class RunPublisher {
                 .checksum(length == 0 ? 0 : crc.compute(payload, offset, length))
                 .requestSlot(placement.requestSlot)
                 .sandboxSlot(placement.sandboxSlot);
-        // A worker responds in the Run's version, so this makes it report its load with the result.
-        Downgrade.setVersion(buffer, placement.workerVersion);
+        if (placement.isPipelined) {
+            run.isPipelined(BooleanType.TRUE);
+        } else {
+            // All workers read the layout without that field. A worker responds in the Run's
+            // version, so this makes it report its load with the result.
+            header.blockLength(RunEncoder.isPipelinedEncodingOffset())
+                    .version(placement.workerVersion);
+            run.limit(run.offset() + RunEncoder.isPipelinedEncodingOffset());
+        }
         if (length == 0) {
             run.putBody(buffer, 0, 0);
         } else {

@@ -95,6 +95,35 @@ class BacklogsTest {
         assertEquals(0, world.invokes());
     }
 
+    /** Ends the running call while two others wait, and returns how many runs were pipelined. */
+    private long pipelineOne() {
+        world.out.workerVersion = 4;
+        advise(1, 3);
+        invoke(2, false);
+        world.result(1, 1, 100, RunEnd.COMPLETED, "");
+        world.out.ends.clear();
+        return world.protocol.counters().pipelined();
+    }
+
+    @Test
+    void shouldCountAPipelinedCallTowardsTheLimit() {
+        assertEquals(1, pipelineOne());
+        invoke(2, false);
+        world.pass(1);
+        assertEquals(List.of("call 1 FUNCTION_CONCURRENCY"), ends());
+    }
+
+    @Test
+    void shouldPipelineNothingIfTheSettingIsOff() {
+        world =
+                new ClientWorld(
+                        ClientSettings.defaults()
+                                .withSlots(8, 8)
+                                .with(draft -> draft.pipelining = false));
+        book();
+        assertEquals(0, pipelineOne());
+    }
+
     @Test
     void shouldNotRejectCallsByAnOutdatedLimit() {
         advise(1, 1);

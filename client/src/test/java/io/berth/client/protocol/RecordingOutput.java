@@ -32,6 +32,7 @@ final class RecordingOutput extends DecodingOutput {
     final List<String> sent = new ArrayList<>();
     final List<End> ends = new ArrayList<>();
     int abandonChecks;
+    int workerVersion = 1;
     final List<Long> nonces = new ArrayList<>();
     boolean refusing;
 
@@ -203,5 +204,10 @@ final class RecordingOutput extends DecodingOutput {
                                         .getStringWithoutLengthUtf8(
                                                 outcome.resultOffset(), outcome.resultLength())));
         onEnd.run();
+    }
+
+    @Override
+    public int versionOf(final Placement placement) {
+        return workerVersion;
     }
 }

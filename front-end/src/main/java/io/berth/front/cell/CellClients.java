@@ -30,6 +30,7 @@ public final class CellClients implements AutoCloseable {
     private static final int MAX_WORKERS = 1_024;
 
     private final ClusterHandle cluster;
+    private final boolean pipelining;
     private final Consumer<String> log;
     private final BerthClient calls;
     private final ReentrantLock asking = new ReentrantLock(true);
@@ -43,7 +44,9 @@ public final class CellClients implements AutoCloseable {
     private long lastErrorNs;
 
     /** Starts connecting in the background. */
-    public CellClients(final ClusterHandle cluster, final Consumer<String> log) {
+    public CellClients(
+            final ClusterHandle cluster, final boolean pipelining, final Consumer<String> log) {
+        this.pipelining = pipelining;
         this.cluster = cluster;
         this.log = log;
         calls = connectForCalls();
@@ -51,7 +54,7 @@ public final class CellClients implements AutoCloseable {
 
     /** Starts connecting another client like {@link #calls}. The caller must close it. */
     public BerthClient connectForCalls() {
-        return connectForCalls(cluster, this::tell);
+        return connect(cluster, pipelining, this::tell);
     }
 
     /**
@@ -60,14 +63,22 @@ public final class CellClients implements AutoCloseable {
      */
     public static BerthClient connectForCalls(
             final ClusterHandle cluster, final Consumer<String> errors) {
+        return connect(cluster, true, errors);
+    }
+
+    private static BerthClient connect(
+            final ClusterHandle cluster, final boolean pipelining, final Consumer<String> errors) {
         return BerthClient.connect(
                 cluster.invokeContext()
-                        .settings(ClientSettings.defaults().with(CellClients::configure))
+                        .settings(
+                                ClientSettings.defaults()
+                                        .with(draft -> configure(draft, pipelining)))
                         .maxWorkerConnections(MAX_WORKERS)
                         .errorHandler(error -> errors.accept(error.toString())));
     }
 
-    private static void configure(final ClientSettings.Draft settings) {
+    private static void configure(final ClientSettings.Draft settings, final boolean pipelining) {
+        settings.pipelining = pipelining;
         settings.slotsWanted = ClientSettings.MAX_SLOTS;
         settings.runsOutlive = true; // an SDK retry can fetch the result via another front end
     }

@@ -309,7 +309,8 @@ class TlsTest {
                 TraceSettings.OFF,
                 Hosts.LOCAL,
                 Files.createDirectories(live.resolve("hosts")),
-                WarmUpSettings.OFF);
+                WarmUpSettings.OFF,
+                true);
     }
 
     private static void awaitMetrics(

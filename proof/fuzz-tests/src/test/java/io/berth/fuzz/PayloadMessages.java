@@ -29,7 +29,7 @@ final class PayloadMessages {
                     block + ResultEncoder.checksumEncodingOffset(),
                     block + (int) MessageType.get(buffer, 0, 2));
         } else if (templateId == RunDecoder.TEMPLATE_ID) {
-            final int body = block + RunDecoder.BLOCK_LENGTH;
+            final int body = block + (int) MessageType.get(buffer, 0, 2);
             put(buffer, block + RunEncoder.checksumEncodingOffset(), body);
             MessageType.put(
                     buffer,

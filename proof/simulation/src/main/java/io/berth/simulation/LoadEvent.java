@@ -14,6 +14,7 @@ public enum LoadEvent {
     MOVING_EVICTIONS("evictions that free capacity for moving a function"),
     MOVED_BOOKINGS("bookings ended to move to a better sandbox"),
     SURPLUS_BOOKINGS("bookings ended as surplus"),
+    PIPELINED_RUNS("runs sent before the result of the previous one"),
     LEVEL_RAISES("raises of the feature level from 2 to 3");
 
     private final String text;

@@ -289,6 +289,11 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
     }
 
     @Override
+    public int versionOf(final Placement placement) {
+        return Math.min(schemaVersion, world.workerAt(placement.endpoint).schemaVersion());
+    }
+
+    @Override
     public boolean sendRun(final Placement placement, final Object attachment) {
         final SimulatedCall call = (SimulatedCall) attachment;
         return send(placement, call, sent -> world.wire.run(sent, call.payload()));
@@ -323,6 +328,9 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
             final Function<Placement, byte[]> encoder) {
         final SimulatedWorker worker = world.workerAt(placement.endpoint);
         SimulatedHistory.leaves(history, call, placement);
+        if (placement.isPipelined) {
+            world.coverage.add(LoadEvent.PIPELINED_RUNS);
+        }
         final Placement copy = new Placement();
         copy.copyFrom(placement);
         if (random.perMille(world.settings.forgedMacPerMille())) {

@@ -24,6 +24,9 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
     private static final String NETWORK = "10.0.";
     private static final int HOSTS = 250;
 
+    /** Whether a poll follows the end of a run at once, as in a real worker. */
+    boolean pollsAfterRuns;
+
     private final World world;
     private final String registeredName;
     private final int place;
@@ -263,6 +266,9 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
     }
 
     void runEnded(final SandboxRun run, final RunEnd end) {
+        if (pollsAfterRuns) {
+            inside(0, this::onPoll);
+        }
         protocol.onRunEnded(
                 localNowNs(),
                 run.sandboxId,

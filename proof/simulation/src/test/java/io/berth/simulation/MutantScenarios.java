@@ -67,6 +67,16 @@ final class MutantScenarios {
         LoadScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> load(name)));
         TenantScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> tenants(name)));
         DemandScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> demand(name)));
+        PipelineScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> pipeline(name)));
+    }
+
+    private void pipeline(final String name) {
+        final PipelineScenarios scenarios = new PipelineScenarios(tampering, Scenario.SEED);
+        try {
+            scenarios.run(name);
+        } finally {
+            scenario = scenarios.scenario();
+        }
     }
 
     private void demand(final String name) {

@@ -22,6 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Scenario {
     static final String FUNCTION = "f0";
+    static final long SEED = Long.getLong("berth.seed", 7);
 
     private final Simulation simulation;
     private final World world;
@@ -56,7 +57,11 @@ public final class Scenario {
 
     /** So many processes, and nothing that goes wrong by itself. */
     static SimulationSettings quiet(final int clients, final int workers) {
-        return SimulationSettings.withSeed(Long.getLong("berth.seed", 7))
+        return quiet(SEED, clients, workers);
+    }
+
+    static SimulationSettings quiet(final long seed, final int clients, final int workers) {
+        return SimulationSettings.withSeed(seed)
                 .withProcesses(clients, workers)
                 .withMix(Mix.PLAIN)
                 .withCpus(false)
@@ -93,6 +98,13 @@ public final class Scenario {
     /** Runs that begin from now on last this long. */
     void runsTake(final long runNs) {
         world.script = new FixedRuns(runNs);
+    }
+
+    /** The next run of a function with a habit lasts this long. Returns when it has begun. */
+    void nextRunTakes(final long runNs) {
+        final FixedRuns runs = (FixedRuns) world.script;
+        runs.onceNs = runNs;
+        until(() -> runs.onceNs == 0, "a run to begin");
     }
 
     static FunctionSettings settings(final long reserved) {
@@ -249,6 +261,7 @@ public final class Scenario {
     /** Runs of one length that return, starts of one length that succeed. */
     private static final class FixedRuns extends RunScript {
         private final long runNs;
+        private long onceNs;
 
         private FixedRuns(final long runNs) {
             this.runNs = runNs;
@@ -281,7 +294,9 @@ public final class Scenario {
 
         @Override
         long usualRunNs(final SimulationRandom random, final long usualNs, final long timeoutNs) {
-            return usualNs;
+            final long nextNs = onceNs == 0 ? usualNs : onceNs;
+            onceNs = 0;
+            return nextNs;
         }
 
         @Override

@@ -4,7 +4,6 @@ import io.berth.schemas.payload.OpenRunDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.wire.ReceiveWindow;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** An incoming chunked payload for a slot. Its run has not started yet (rule 22). */
 final class Arrival {
@@ -14,9 +13,9 @@ final class Arrival {
     final long openedNs;
 
     /** A copy of the OpenRun message, which is admitted again once the payload is complete. */
-    final OpenRunDecoder open = new OpenRunDecoder();
+    final RunCopy copy = new RunCopy();
 
-    final RunDecoder run = new RunDecoder();
+    final RunDecoder run = copy.run;
 
     ReceiveWindow window = new ReceiveWindow();
 
@@ -44,14 +43,7 @@ final class Arrival {
         length = (int) opened.transferLength();
         openedNs = nowNs;
         movedNs = nowNs;
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[opened.sbeDecodedLength()]);
-        copy.putBytes(0, opened.buffer(), opened.offset(), copy.capacity());
-        open.wrap(copy, 0, OpenRunDecoder.BLOCK_LENGTH, opened.actingVersion());
-        run.wrap(
-                copy,
-                inner.offset() - opened.offset(),
-                RunDecoder.BLOCK_LENGTH,
-                inner.actingVersion());
+        copy.set(opened, inner);
     }
 
     boolean isWhole() {
@@ -73,7 +65,7 @@ final class Arrival {
     boolean isBeginningOf(final Arrival other) {
         return !isWhole()
                 && run.clientId() == other.run.clientId()
-                && open.payloadId() == other.open.payloadId()
+                && copy.open.payloadId() == other.copy.open.payloadId()
                 && length == other.length;
     }
 }

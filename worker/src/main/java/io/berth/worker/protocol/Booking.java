@@ -22,6 +22,9 @@ final class Booking extends Timed {
     /** The number of the last run that started. */
     long lastRun;
 
+    /** No run up to this number starts any more, because this one was returned (rule 65). */
+    long returnedRun;
+
     long firstRunNs;
     long longestNs;
 

@@ -78,6 +78,7 @@ final class Bookings {
         booking.token = run.token();
         booking.placement.remember(run);
         booking.state = Booking.State.OPEN;
+        booking.returnedRun = 0;
         booking.firstRunNs = nowNs;
         booking.occupiedNs = 0;
         booking.occupiedAtRoundNs = 0;

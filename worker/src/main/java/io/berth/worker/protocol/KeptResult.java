@@ -7,6 +7,7 @@ import io.berth.wire.ResultAttributes;
 final class KeptResult {
     static final byte[] EMPTY = new byte[0];
 
+    long key;
     long replyTo;
     long invocationId;
     long token;

@@ -198,7 +198,6 @@ final class PayloadReceiver {
     }
 
     private RunInput inputOf(final Arrival arrival) {
-        input.wrap(arrival.run).open = arrival.open;
-        return input;
+        return arrival.copy.wrapIn(input);
     }
 }

@@ -15,8 +15,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Keeps results by token, independently of sandboxes; for a booking, only the last (rule 43). A
- * result stays until it is acknowledged, expires, or is evicted as the oldest above the budget.
+ * Keeps results by token, independently of sandboxes; for a booking, only the last two (rules 43
+ * and 65). A result stays until it is acknowledged, expires, or is evicted as the oldest above the
+ * budget.
  */
 final class ResultStore {
     /** The bytes charged per result besides its body, so that empty results are limited too. */
@@ -64,8 +65,14 @@ final class ResultStore {
         return unsent == 0;
     }
 
-    KeptResult find(final long token) {
-        return byToken.get(token);
+    /** {@code run} is the number of a booked run, or 0. The result may be that of another run. */
+    KeptResult find(final long token, final long run) {
+        return byToken.get(keyOf(token, run));
+    }
+
+    /** Gives two consecutive runs of a booking different keys. Tokens are positive. */
+    private static long keyOf(final long token, final long run) {
+        return run % 2 == 0 ? token : -token;
     }
 
     /** Stores a run's outcome and sends it to the caller. */
@@ -75,6 +82,7 @@ final class ResultStore {
         result.replyTo = slot.replyTo;
         result.invocationId = slot.invocationId;
         result.token = slot.runningToken;
+        result.key = keyOf(result.token, slot.runNumber());
         result.sequence = slot.sequence;
         result.requestSlot = slot.requestSlot;
         result.durationNs = nowNs - slot.begunNs;
@@ -161,16 +169,23 @@ final class ResultStore {
         return registration.output.sendToCaller(result.replyTo, closeBuffer, close.limit());
     }
 
-    /**
-     * @return whether such a result was kept.
-     */
-    boolean acknowledge(final long invocationId, final long token) {
-        final KeptResult result = byToken.get(token);
-        if (result == null || result.invocationId != invocationId) {
-            return false;
+    void acknowledge(final long invocationId, final long token) {
+        for (int run = 0; run < 2; run++) {
+            final KeptResult result = find(token, run);
+            if (result != null && result.invocationId == invocationId) {
+                remove(result);
+            }
         }
-        remove(result);
-        return true;
+    }
+
+    /** Discards the results of a booking's runs before this one. */
+    void acknowledgeBefore(final long token, final long firstAwaited) {
+        for (int run = 0; run < 2; run++) {
+            final KeptResult result = find(token, run);
+            if (result != null && result.sequence < firstAwaited) {
+                remove(result);
+            }
+        }
     }
 
     int poll(final long nowNs) {
@@ -198,7 +213,7 @@ final class ResultStore {
 
     private void append(final KeptResult result) {
         bytes += sizeOf(result);
-        byToken.put(result.token, result);
+        byToken.put(result.key, result);
         result.older = newest;
         result.newer = null;
         if (newest == null) {
@@ -230,7 +245,7 @@ final class ResultStore {
     }
 
     private void unlink(final KeptResult result) {
-        byToken.remove(result.token);
+        byToken.remove(result.key);
         bytes -= sizeOf(result);
         if (result.older == null) {
             oldest = result.newer;

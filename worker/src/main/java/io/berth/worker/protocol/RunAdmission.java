@@ -1,6 +1,7 @@
 package io.berth.worker.protocol;
 
 import io.berth.schemas.payload.BookingRefusedEncoder;
+import io.berth.schemas.payload.BooleanType;
 import io.berth.schemas.payload.MessageHeaderEncoder;
 import io.berth.schemas.payload.PayloadWantedEncoder;
 import io.berth.schemas.payload.RefuseReason;
@@ -34,6 +35,7 @@ final class RunAdmission {
     private static final int REMEMBERED_REFUSALS = 1_024;
 
     final PayloadReceiver arrivals;
+    final Followers followers = new Followers(this);
     private final Registration registration;
     private final PlacementVerifier verifier;
     private final EventSender events;
@@ -118,7 +120,7 @@ final class RunAdmission {
         }
     }
 
-    /** Handles a Run under a booking that has already started (rules 45 and 49). */
+    /** Handles a Run under a booking that has already started (rules 45, 49 and 65). */
     private void onBookedRun(
             final long nowNs,
             final long replyTo,
@@ -128,14 +130,7 @@ final class RunAdmission {
         final Booking booking = slot.booking;
         final long number = run.sequence();
         if (number > booking.lastRun) {
-            final RefuseReason refusal = refusalFor(nowNs, run, slot);
-            if (refusal == RefuseReason.NONE) {
-                results.acknowledge(run.invocationId(), run.token()); // the previous run's result
-                admit(nowNs, replyTo, run, input, slot);
-            } else {
-                bookings.end(booking);
-                refuseBooked(replyTo, run, refusal, booking.lastRun);
-            }
+            onNewRun(nowNs, replyTo, run, input, slot);
         } else if (answerKept(replyTo, run)) {
             return;
         } else if (number == booking.lastRun && slot.isRunBooked()) {
@@ -143,6 +138,64 @@ final class RunAdmission {
         } else {
             refuse(replyTo, run, RefuseReason.STALE);
         }
+    }
+
+    private void onNewRun(
+            final long nowNs,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput input,
+            final RunSlot slot) {
+        final Booking booking = slot.booking;
+        final boolean isPipelined = run.isPipelined() == BooleanType.TRUE;
+        if (run.sequence() <= booking.returnedRun || isPipelined && !mayFollow(run, input, slot)) {
+            giveBack(replyTo, run, booking);
+            return;
+        }
+        if (isPipelined && slot.isRunning()) {
+            followers.add(nowNs, replyTo, run, input, slot);
+            return;
+        }
+        final RefuseReason refusal = refusalFor(nowNs, run, slot);
+        if (refusal == RefuseReason.NONE) {
+            results.acknowledgeBefore(run.token(), isPipelined ? booking.lastRun : run.sequence());
+            admit(nowNs, replyTo, run, input, slot);
+        } else {
+            bookings.end(booking);
+            refuseBooked(replyTo, run, refusal, booking.lastRun);
+        }
+    }
+
+    /** A caller takes results in order, so none may overtake one that is delayed. */
+    private boolean mayFollow(final RunDecoder run, final RunInput input, final RunSlot slot) {
+        final KeptResult previous = results.find(run.token(), slot.booking.lastRun);
+        return (previous == null || !previous.unsent)
+                && run.sequence() == slot.booking.lastRun + 1
+                && slot.output.undelivered == 0
+                && !input.isAwaited()
+                && input.payloadLength() <= PayloadLimits.PIPELINED;
+    }
+
+    /** Starts, refuses or returns a follower, unless a resent copy of it has started. */
+    void onWaitOver(
+            final long nowNs,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput input,
+            final RunSlot slot) {
+        if (!isOfItsBooking(run, slot) || run.sequence() <= slot.booking.lastRun) {
+            return;
+        }
+        if (slot.isRunning()) {
+            giveBack(replyTo, run, slot.booking);
+        } else {
+            onNewRun(nowNs, replyTo, run, input, slot);
+        }
+    }
+
+    private void giveBack(final long replyTo, final RunDecoder run, final Booking booking) {
+        booking.returnedRun = Math.max(booking.returnedRun, run.sequence());
+        send(replyTo, status(run, RunState.RETURNED));
     }
 
     /** Starts an accepted run, provided that its payload has arrived and result memory allows. */
@@ -192,7 +245,7 @@ final class RunAdmission {
     }
 
     private boolean answerKept(final long replyTo, final RunDecoder run) {
-        final KeptResult kept = results.find(run.token());
+        final KeptResult kept = results.find(run.token(), isBooked(run) ? run.sequence() : 0);
         if (kept == null
                 || kept.invocationId != run.invocationId()
                 || isBooked(run) && kept.sequence != run.sequence()) {
@@ -330,7 +383,9 @@ final class RunAdmission {
      * @param reason why the run is refused, or NONE to report that it is running.
      */
     private void answer(final long replyTo, final RunDecoder run, final RefuseReason reason) {
-        send(replyTo, reason == RefuseReason.NONE ? running(run) : refused(run, reason));
+        send(
+                replyTo,
+                reason == RefuseReason.NONE ? status(run, RunState.RUNNING) : refused(run, reason));
     }
 
     private void send(final long replyTo, final int encodedLength) {
@@ -347,13 +402,13 @@ final class RunAdmission {
         }
     }
 
-    private int running(final RunDecoder run) {
+    private int status(final RunDecoder run, final RunState state) {
         return status.wrapAndApplyHeader(buffer, 0, header)
                 .invocationId(run.invocationId())
                 .token(run.token())
                 .sequence(run.sequence())
                 .requestSlot(run.requestSlot())
-                .state(RunState.RUNNING)
+                .state(state)
                 .encodedLength();
     }
 
@@ -401,7 +456,7 @@ final class RunAdmission {
     }
 
     int poll(final long nowNs) {
-        int work = arrivals.poll(nowNs);
+        int work = followers.poll(nowNs) + arrivals.poll(nowNs);
         for (int tries = Math.min(waitingCount, TRIES_PER_POLL); tries > 0; tries--) {
             final WaitingAnswer answer = waiting[waitingHead];
             final int tail = (waitingHead + waitingCount) % MAX_WAITING;

@@ -24,6 +24,9 @@ final class RunSlot extends Timed {
     /** The incoming chunked payload, or null. */
     Arrival arrival;
 
+    /** It is created for the first pipelined run. */
+    Followers.Follower follower;
+
     /** The highest token that has started a run, been refused or been revoked. */
     long lastToken;
 

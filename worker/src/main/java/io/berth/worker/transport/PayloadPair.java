@@ -54,7 +54,7 @@ final class PayloadPair {
         if (!isOpen()) {
             return failed;
         }
-        final long position = publication.offer(buffer, 0, length);
+        final long position = publication.offer(buffer, 0, length, PayloadChannels.WORKER_VERSION);
         if (position > 0) {
             wasConnected = true;
             return true;

@@ -22,6 +22,7 @@ import io.berth.schemas.protocol.WorkerUnknownEncoder;
 import io.berth.schemas.protocol.WorkerWelcomeEncoder;
 import io.berth.wire.Crc32c;
 import io.berth.wire.Downgrade;
+import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -364,9 +365,12 @@ public final class Peers {
                 .payloadLength(request.bookingMark == 0 ? length : request.bookingMark)
                 .checksum(request.whole ? checksum : checksum ^ 1)
                 .sandboxSlot(request.sandboxSlot)
+                .isPipelined(io.berth.schemas.payload.BooleanType.FALSE)
                 .putBody(request.payload, 0, length);
+        final int sent =
+                new Downgrade(StructureCheck.payload()).to(request.version, buffer, run.limit());
         Downgrade.setVersion(buffer, request.version);
-        fromCaller(nowNs, request.replyTo, run.encodedLength());
+        worker.onCallerMessage(nowNs, request.replyTo, buffer, 0, sent);
     }
 
     void onResultAck(final long nowNs, final long invocationId, final long token) {

@@ -11,7 +11,10 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.client.protocol.Placement;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.PayloadConnections;
+import io.berth.client.transport.RunPublisher;
 import io.berth.client.transport.StreamPair;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.MessageHeaderEncoder;
@@ -113,6 +116,27 @@ class PayloadServerTest {
             assertEquals(
                     "refused 41 WRONG_WORKER",
                     caller.answers.get(0)); // whole, certified, not registered
+        }
+    }
+
+    @Test
+    void shouldStateItsSchemaVersionWithItsFirstResponse() {
+        try (PayloadConnections client =
+                new PayloadConnections(
+                        aeron,
+                        StreamPair.SMALL,
+                        (message, offset, length, header) -> {},
+                        1,
+                        WAIT_NS)) {
+            final Placement placement = new Placement();
+            placement.endpoint = endpoint;
+            final RunPublisher runs = new RunPublisher(client::offer);
+            await(
+                    () ->
+                            client.poll(System.nanoTime()) == 0
+                                    && runs.run(System.nanoTime(), placement, buffer, 0, 0));
+            await(() -> client.poll(System.nanoTime()) > 0);
+            assertEquals(RunEncoder.SCHEMA_VERSION, client.versionOf(System.nanoTime(), placement));
         }
     }
 

@@ -59,9 +59,9 @@ final class ClientMutants {
                     ofClient(
                             "repeats what may have run",
                             "15",
-                            "ResponseHandler",
-                            "if ((!mayHaveRun || mayRepeat) && completer.retry(nowNs, call, 0)) {",
-                            "if (completer.retry(nowNs, call, 0)) {",
+                            "CallCompleter",
+                            "if ((!mayHaveRun || mayRepeat) && retry(nowNs, call, 0)) {",
+                            "if (retry(nowNs, call, 0)) {",
                             "is not safe to repeat",
                             scenario("a worker that begins anew amid a run")),
                     ofClient(

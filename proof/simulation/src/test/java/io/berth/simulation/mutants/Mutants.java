@@ -22,6 +22,7 @@ final class Mutants {
                         LoadMutants.all(),
                         CpuWaitMutants.all(),
                         DemandMutants.all(),
+                        PipelineMutants.all(),
                         TenantMutants.all())
                 .flatMap(List::stream)
                 .toList();

@@ -76,6 +76,25 @@ class LoadBalancingTest {
     }
 
     @Test
+    void shouldFailOnlyTheCallThatCrashesItsSandboxUnderABacklogOfBriefCalls() {
+        deploy("crashes");
+        final CompletableFuture<List<HttpResponse<String>>> load =
+                CompletableFuture.supplyAsync(
+                        () -> callers(48, 120, caller -> "crashes", "{\"steps\": 0}"));
+        do {
+            callers(1, 15, caller -> "crashes", "{\"steps\": 0}");
+            final String error = callers(1, 1, caller -> "crashes", "{\"exit\": 1}").get(0).body();
+            assertTrue(error.contains("Runtime.ExitError"), error);
+        } while (!load.isDone());
+        assertEquals(
+                List.of(),
+                load.join().stream()
+                        .map(HttpResponse::body)
+                        .filter(body -> !body.contains("\"depth\""))
+                        .toList());
+    }
+
+    @Test
     void shouldLetAComputingFunctionCallItself() {
         deployAndMeasure("recurses");
 

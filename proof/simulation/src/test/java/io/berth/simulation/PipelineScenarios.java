@@ -1,0 +1,231 @@
+package io.berth.simulation;
+
+import static io.berth.simulation.LoadScene.FUNCTION;
+import static io.berth.simulation.LoadScene.expect;
+import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.VirtualTime.SECOND;
+
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.workload.Workload;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Scripted histories for rule 65. Each begins with a backlog of brief calls for two slots. */
+final class PipelineScenarios {
+    static final Map<String, Consumer<PipelineScenarios>> ALL =
+            new TreeMap<>(
+                    Map.of(
+                            "a pipeline beside a worker of 0.3", PipelineScenarios::olderWorker,
+                            "a slow run in a pipeline", PipelineScenarios::slowRun,
+                            "a timeout in a pipeline", PipelineScenarios::timeout,
+                            "cancellations in a pipeline", PipelineScenarios::cancellations,
+                            "a pipeline on broken connections",
+                                    PipelineScenarios::brokenConnections,
+                            "a pipeline that is recalled", PipelineScenarios::recalls,
+                            "a pipeline whose worker dies", PipelineScenarios::workerDies,
+                            "a pipeline whose client closes", PipelineScenarios::clientCloses,
+                            "a pipeline with random faults", PipelineScenarios::randomFaults));
+
+    private static final int SLOTS = 2;
+    private static final int CALLERS = 16;
+    private static final long BRIEF_NS = MS / 2;
+
+    private final Tampering tampering;
+    private final long seed;
+    private LoadScene scene;
+    private SimulatedClient client;
+
+    PipelineScenarios(final Tampering tampering, final long seed) {
+        this.tampering = tampering;
+        this.seed = seed;
+    }
+
+    Scenario scenario() {
+        return scene == null ? null : scene.scenario;
+    }
+
+    void run(final String name) {
+        scene =
+                new LoadScene(
+                        Scenario.quiet(seed, 0, 0).withBookings(true).withTransfers(true),
+                        40,
+                        tampering,
+                        2_000);
+        client = scene.world.clients.get(0);
+        scene.mayWait = true;
+        scene.worker(0).pollsAfterRuns = true;
+        scene.create(FUNCTION, SLOTS, 1_000);
+        scene.computes(FUNCTION, BRIEF_NS);
+        scene.keepBusy(0, FUNCTION, CALLERS, 200 * MS);
+        awaitFollowers();
+        ALL.get(name).accept(this);
+        scene.stopCalling();
+        scene.scenario.finish();
+    }
+
+    private void awaitFollowers() {
+        final long wanted = scene.count(LoadEvent.PIPELINED_RUNS) + 8;
+        scene.expectWithin(
+                30 * SECOND,
+                () -> scene.count(LoadEvent.PIPELINED_RUNS) >= wanted,
+                "no run is pipelined");
+    }
+
+    private List<SimulatedCall> openCalls() {
+        return scene.calls.stream().filter(SimulatedCall::isOpen).toList();
+    }
+
+    private void redeploy(final long timeoutNs) {
+        scene.world.operator.createFunction(
+                Workload.as(SandboxKind.PROCESS, Scenario.settings(SLOTS, timeoutNs)));
+    }
+
+    private void olderWorker() {
+        final long pipelined = scene.runsOf(scene.worker(0), 300 * MS);
+        scene.expectAllRan();
+        scene.pass(6 * SECOND);
+        scene.worker(0).schemaVersion = 3;
+        scene.keepBusy(0, FUNCTION, CALLERS, 200 * MS);
+        final long plain = scene.runsOf(scene.worker(0), 300 * MS);
+        expect(
+                plain > 0 && pipelined > 1.4 * plain,
+                pipelined + " runs with a pipeline and " + plain + " without");
+        scene.expectAllRan();
+    }
+
+    /** The bookings must continue, because no leader could replace them. */
+    private void slowRun() {
+        scene.world.cluster.killLeader();
+        scene.scenario.nextRunTakes(400 * MS);
+        scene.pass(10 * MS);
+        final List<SimulatedCall> waiting = openCalls();
+        scene.pass(150 * MS);
+        expect(
+                waiting.stream().allMatch(call -> call.begins > 0),
+                "a call waits behind a slow run");
+        scene.pass(300 * MS);
+        expect(
+                scene.worker(0).protocol().counts().bookingsHeld == SLOTS,
+                "a returned run ends its booking");
+        scene.world.cluster.elect(0);
+        scene.expectAllRan();
+    }
+
+    private void timeout() {
+        redeploy(10 * MS);
+        scene.pass(200 * MS);
+        awaitFollowers();
+        scene.scenario.nextRunTakes(SECOND);
+        scene.pass(200 * MS);
+        scene.expectAllRan();
+        final List<EndReason> failures =
+                scene.calls.stream()
+                        .map(call -> call.reason)
+                        .filter(reason -> reason != EndReason.NONE)
+                        .toList();
+        expect(failures.equals(List.of(EndReason.TIMED_OUT)), "one timeout causes " + failures);
+    }
+
+    private void cancellations() {
+        for (int i = 0; i < 12; i++) {
+            awaitFollowers();
+            // A cancellation that is sent for a brief run then meets its longer follower.
+            scene.waits(FUNCTION, 40 * MS);
+            client.cancel(openCalls().get(i % (2 * SLOTS)));
+            scene.pass(50 * MS);
+            scene.computes(FUNCTION, BRIEF_NS);
+        }
+        awaitFollowers();
+        scene.scenario.nextRunTakes(4 * SECOND);
+        scene.pass(10 * MS);
+        final SimulatedCall slow =
+                openCalls().stream().filter(call -> call.begins > 0).findFirst().orElseThrow();
+        client.cancel(slow);
+        scene.expectWithin(
+                150 * MS, () -> slow.reason == EndReason.CANCELLED, "a cancelled run continues");
+        scene.stopCalling();
+        scene.calls.forEach(
+                call ->
+                        expect(
+                                call.cancelled || call.reason == EndReason.NONE,
+                                "a cancellation hits another call: " + call));
+    }
+
+    private void breakConnection(final long durationNs) {
+        scene.world.payloads.breakConnection(client.name(), scene.worker(0).name(), durationNs);
+    }
+
+    private void brokenConnections() {
+        for (int i = 0; i < 20; i++) {
+            scene.pass(i * MS / 7);
+            breakConnection(i % 4 * MS);
+            scene.pass(20 * MS);
+            awaitFollowers();
+        }
+        scene.expectAllRan();
+    }
+
+    private void recalls() {
+        for (int i = 0; i < 10; i++) {
+            final SimulatedCall other = scene.call(1, FUNCTION);
+            scene.expectWithin(200 * MS, () -> !other.isOpen(), "a pipeline ignores a recall");
+            awaitFollowers();
+        }
+        scene.expectAllRan();
+    }
+
+    private void workerDies() {
+        scene.worker(0).crash();
+        scene.worker(0).startAgain();
+        scene.stopCalling();
+        final long unknown =
+                scene.calls.stream().filter(call -> call.end == ClientEnd.UNKNOWN).count();
+        expect(unknown > SLOTS && unknown <= 2 * SLOTS, unknown + " outcomes are unknown");
+    }
+
+    private void clientCloses() {
+        client.close();
+        expect(openCalls().isEmpty(), "a closed client has open calls");
+    }
+
+    /** The simulation's checkers judge every outcome. */
+    private void randomFaults() {
+        final SimulationRandom random = scene.world.random("pipeline faults");
+        scene.worker(0).pollsAfterRuns = random.perMille(500);
+        for (int i = 0; i < 10; i++) {
+            scene.deadlineNs =
+                    random.perMille(300) ? random.between(700 * MS, 2 * SECOND) : 30 * SECOND;
+            for (int faults = random.below(3); faults >= 0; faults--) {
+                injectOne(random);
+                scene.pass(random.between(0, 4 * MS));
+            }
+            scene.computes(FUNCTION, BRIEF_NS);
+            scene.world.payloads.delayTo(client.name(), 0);
+            scene.pass(30 * MS);
+            awaitFollowers();
+        }
+    }
+
+    private void injectOne(final SimulationRandom random) {
+        final long durationNs = random.between(0, random.perMille(700) ? 40 * MS : 8 * SECOND);
+        switch (random.below(10)) {
+            case 0, 1 -> breakConnection(durationNs);
+            case 2 -> scene.waits(FUNCTION, MS + durationNs);
+            case 3 ->
+                    openCalls().stream()
+                            .skip(random.below(2 * SLOTS))
+                            .limit(1 + random.below(3))
+                            .forEach(client::cancel);
+            case 4 -> scene.worker(0).stall(durationNs);
+            case 5 -> scene.call(1, FUNCTION);
+            case 6 -> client.carryNext(Transfer.any(random));
+            case 7 -> scene.scenario.changeLeader(random.between(0, 50 * MS), 0);
+            case 8 -> scene.world.payloads.delayTo(client.name(), durationNs);
+            default -> redeploy(random.between(10 * MS, SECOND));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.berth.worker.protocol;
+
+import io.berth.schemas.payload.RunDecoder;
+import java.util.ArrayList;
+import org.agrona.collections.ArrayListUtil;
+
+/** The pipelined runs that wait for the current runs of their slots, one for each (rule 65). */
+final class Followers {
+    /** A run that has waited this long is returned, so that another slot can serve its call. */
+    static final long LONGEST_WAIT_NS = 20_000_000L;
+
+    private final RunAdmission admission;
+    private final ArrayList<RunSlot> slots = new ArrayList<>();
+    private final RunInput input = new RunInput();
+
+    /** A slot's reusable place for a waiting run. */
+    static final class Follower {
+        private final RunCopy copy = new RunCopy();
+        private boolean isWaiting;
+        private long replyTo;
+        private long dueNs;
+    }
+
+    Followers(final RunAdmission admission) {
+        this.admission = admission;
+    }
+
+    void add(
+            final long nowNs,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput of,
+            final RunSlot slot) {
+        if (slot.follower == null) {
+            slot.follower = new Follower();
+        }
+        final Follower follower = slot.follower;
+        follower.copy.set(of.open, run);
+        follower.replyTo = replyTo;
+        if (!follower.isWaiting) {
+            follower.isWaiting = true;
+            follower.dueNs = nowNs + LONGEST_WAIT_NS;
+            slots.add(slot);
+        }
+    }
+
+    long untilDueNs(final long nowNs, final long mostNs) {
+        long waitNs = mostNs;
+        for (int i = 0; i < slots.size(); i++) {
+            waitNs = Math.min(waitNs, Math.max(0, slots.get(i).follower.dueNs - nowNs));
+        }
+        return waitNs;
+    }
+
+    /**
+     * Must follow the notices of the sandboxes, so that no run begins in one that has just exited.
+     */
+    int poll(final long nowNs) {
+        final int before = slots.size();
+        for (int i = before - 1; i >= 0; i--) {
+            final RunSlot slot = slots.get(i);
+            final Follower follower = slot.follower;
+            if (!slot.isRunning() || nowNs - follower.dueNs >= 0) {
+                ArrayListUtil.fastUnorderedRemove(slots, i);
+                follower.isWaiting = false;
+                admission.onWaitOver(
+                        nowNs,
+                        follower.replyTo,
+                        follower.copy.run,
+                        follower.copy.wrapIn(input),
+                        slot);
+            }
+        }
+        return before - slots.size();
+    }
+}
