@@ -63,6 +63,7 @@ class FrontEndCommandTest {
         "berth.front.acces.keys=keys, did you mean berth.front.access.keys",
         "berth.front.access.keys=nowhere, no such file",
         "berth.front.key=nowhere, berth.front.key",
+        "berth.client.pipelining=never, off or on",
         "berth.front.at.limit=queue, refuse or wait"
     })
     void shouldSayWhatIsWrongWithItsSettings(final String line, final String complaint)

@@ -224,25 +224,28 @@ public final class LatencyBench implements AutoCloseable {
                     group,
                     loads.stream().map(load -> new ModeResults(group.name(), load)).toList());
         }
-        for (int round = 1; round <= plan.rounds(); round++) {
-            progress.accept("round " + round + " of " + plan.rounds());
-            for (int i = 0; i < loads.size(); i++) {
-                for (final SubjectGroup group : groups) {
-                    final Load load = loads.get(i);
-                    final long startMs = System.currentTimeMillis();
-                    final LoadResult result = turn(group, () -> measured(group, load));
-                    results.get(group).get(i).add(result, startMs);
-                }
-            }
+        final RoundRunner runner = new RoundRunner(0, plan.rounds(), progress);
+        for (int i = 0; i < loads.size(); i++) {
+            final int mode = i;
+            runner.run(
+                    loads.get(mode).mode().label(),
+                    groups,
+                    group -> turn(group, () -> measured(group, results.get(group).get(mode))));
         }
         return results.values().stream().flatMap(List::stream).toList();
     }
 
-    private LoadResult measured(final SubjectGroup group, final Load load) {
+    private LoadResult measured(final SubjectGroup group, final ModeResults results) {
+        final Load load = results.load();
         if (plan.runInNs() >= TimeUnit.MILLISECONDS.toNanos(1)) {
             group.run(load.lasting(plan.runInNs()));
         }
-        return group.run(load);
+        final ThreadTimes before = group.times();
+        final long startMs = System.currentTimeMillis();
+        final LoadResult result = group.run(load);
+        results.addCosts(group.times().since(before, Math.max(1, result.sent())));
+        results.add(result, startMs);
+        return result;
     }
 
     /** Stops every process that was started. A second call does nothing. */

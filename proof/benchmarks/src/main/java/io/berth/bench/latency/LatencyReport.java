@@ -76,6 +76,7 @@ public record LatencyReport(
         map.put("p999Us", result.us(99.9));
         map.put("maxUs", result.maxUs());
         map.put("throughputPerS", result.throughputPerS());
+        map.put("costs", result.costs());
         return map;
     }
 

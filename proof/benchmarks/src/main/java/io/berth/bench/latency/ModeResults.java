@@ -2,6 +2,7 @@ package io.berth.bench.latency;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -17,6 +18,7 @@ public final class ModeResults {
     private final List<Interval> intervals = new ArrayList<>();
     private final Histogram latencyNs = LoadResult.newHistogram();
     private final Histogram latenessNs = LoadResult.newHistogram();
+    private final List<Map<String, ThreadTimes.Cost>> costs = new ArrayList<>();
     private long finished;
     private long elapsedNs;
 
@@ -40,6 +42,15 @@ public final class ModeResults {
                         startMs,
                         startMs + result.elapsedNs() / NS_PER_MS,
                         LoadResult.encode(result.latencyNs())));
+    }
+
+    void addCosts(final Map<String, ThreadTimes.Cost> ofTurn) {
+        costs.add(ofTurn);
+    }
+
+    /** Returns the median cost of an operation for each process. */
+    public Map<String, ThreadTimes.Cost> costs() {
+        return ThreadTimes.medians(costs);
     }
 
     public String subject() {

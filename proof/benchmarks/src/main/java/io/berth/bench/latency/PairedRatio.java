@@ -53,6 +53,11 @@ public record PairedRatio(double median, double low, double high) {
                 name, String.format(Locale.ROOT, "at least %.2f", bound), text(), median >= bound);
     }
 
+    /** Returns the median of at least one value. */
+    public static double medianOf(final DoubleStream values) {
+        return median(values.sorted().toArray());
+    }
+
     private static double median(final double[] sorted) {
         final int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;

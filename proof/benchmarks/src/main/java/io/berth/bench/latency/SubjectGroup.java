@@ -1,5 +1,6 @@
 package io.berth.bench.latency;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +42,30 @@ final class SubjectGroup implements AutoCloseable {
 
     /** Returns the CPU time that the JIT compilers of all processes have used so far. */
     long compilerNs() {
-        return processes().stream()
-                .mapToLong(
-                        process ->
-                                CompilerTime.totalNs(
-                                        Path.of("/proc", Long.toString(process.pid()))))
-                .sum();
+        return times().compilerNs();
+    }
+
+    /**
+     * Reads the times of the load generator and of each server, which is named by its directory.
+     */
+    ThreadTimes times() {
+        final ThreadTimes times = new ThreadTimes();
+        if (loader != null) {
+            times.add("caller", loader.handle());
+        }
+        subject.servers().forEach(server -> times.add(nameOf(server), server));
+        return times;
+    }
+
+    private static String nameOf(final ProcessHandle server) {
+        try {
+            return String.valueOf(
+                    Path.of("/proc", Long.toString(server.pid()), "cwd")
+                            .toRealPath()
+                            .getFileName());
+        } catch (final IOException unknown) {
+            return "server";
+        }
     }
 
     /** Pauses all processes, the load generator first so it sends nothing to paused servers. */

@@ -37,7 +37,8 @@ class LatencyReportTest {
                         "p99Us",
                         "p999Us",
                         "maxUs",
-                        "throughputPerS"),
+                        "throughputPerS",
+                        "costs"),
                 keys(map, "results"));
         assertEquals(
                 List.of("of", "to", "mode", "ratePerS", "p50", "p99", "throughput", "low", "high"),

@@ -1,5 +1,7 @@
 package io.berth.proof.balance;
 
+import io.berth.bench.latency.LatencyPlan;
+import io.berth.bench.latency.PairedRatio;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.ReportText;
 import java.util.Arrays;
@@ -13,6 +15,7 @@ import java.util.stream.IntStream;
  * @param against the reference's name: another load balancer, or Berth under other conditions.
  * @param berth the median over the rounds, as is {@code reference}.
  * @param ratio the median of the rounds' ratios, or NaN if a side completed no call in a round.
+ * @param interval the ratio with its confidence interval, or null with fewer than five rounds.
  */
 public record Comparison(
         Part part,
@@ -22,6 +25,7 @@ public record Comparison(
         double berth,
         double reference,
         double ratio,
+        PairedRatio interval,
         Bound bound) {
     /** The lowest or the highest ratio that meets a target. */
     public record Bound(boolean isLowest, double ratio) {
@@ -64,12 +68,14 @@ public record Comparison(
                 median(berth),
                 median(reference),
                 isMeasured ? median(ratios) : Double.NaN,
+                isMeasured && ratios.length >= LatencyPlan.LEAST_ROUNDS
+                        ? PairedRatio.of(berth, reference)
+                        : null,
                 bound);
     }
 
     private static double median(final double[] figures) {
-        final double[] sorted = Arrays.stream(figures).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return PairedRatio.medianOf(Arrays.stream(figures));
     }
 
     public boolean isMet() {
@@ -90,6 +96,8 @@ public record Comparison(
         map.put("against", against);
         map.put("reference", reference);
         map.put("ratio", Double.isNaN(ratio) ? null : ratio);
+        map.put("low", interval == null ? null : interval.low());
+        map.put("high", interval == null ? null : interval.high());
         map.put("bound", bound.text());
         map.put("measured", ratioText());
         map.put("met", isMet());

@@ -71,16 +71,10 @@ public final class Host {
     public Optional<String> obstacle(final List<Part> parts) {
         for (final Part part : parts) {
             final String name = "part " + Choices.nameOf(part);
-            for (final String program :
-                    Stream.concat(part.programs().stream(), TOOLS.stream()).toList()) {
-                if (find(program).isEmpty()) {
-                    return Optional.of(
-                            "%s needs the program %s: install the package %s, or select other parts with --only"
-                                    .formatted(
-                                            name,
-                                            program,
-                                            PACKAGES.getOrDefault(program, program)));
-                }
+            final Optional<String> missing = missingProgram(part);
+            if (missing.isPresent()) {
+                return Optional.of(
+                        name + " " + missing.get() + ", or select other parts with --only");
             }
             if (part.layout().isPinned() && cpus.size() < part.layout().workers()) {
                 return Optional.of(
@@ -89,6 +83,18 @@ public final class Host {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the end of a sentence that names a program that the part lacks, and its package. */
+    public Optional<String> missingProgram(final Part part) {
+        return Stream.concat(part.programs().stream(), TOOLS.stream())
+                .filter(program -> find(program).isEmpty())
+                .findFirst()
+                .map(
+                        program ->
+                                "needs the program %s: install the package %s"
+                                        .formatted(
+                                                program, PACKAGES.getOrDefault(program, program)));
     }
 
     private Optional<Path> find(final String program) {

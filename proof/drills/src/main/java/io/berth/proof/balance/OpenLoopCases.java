@@ -3,43 +3,34 @@ package io.berth.proof.balance;
 import io.berth.code.FunctionRuntime;
 import io.berth.proof.front.Turn;
 import io.berth.proof.front.Wrk;
-import io.berth.proof.harness.Harness;
-import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.EchoScript;
-import io.berth.proof.load.HttpLoadTarget;
-import io.berth.proof.load.LoadCall;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 
 /** Calls an empty Node function without waiting for responses, at shares of nginx's throughput. */
 final class OpenLoopCases {
     private static final int CONNECTIONS = 900;
     private static final int CALLERS = 8;
     private static final int COLD_FUNCTIONS = 40;
-    private static final long SLOW_NS = 50_000_000L;
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
+
     private static final Runnable NOTHING = () -> {};
     private static final List<String> WARM = List.of("warm");
 
     private final Testbed bed;
     private final Rounds rounds;
     private final Wrk wrk;
+    private final OpenLoopCallers callers;
     private final int turn;
     private URI berth;
-    private long slowCalls;
 
     OpenLoopCases(final Testbed bed, final Rounds rounds) throws IOException {
         this.bed = bed;
         this.rounds = rounds;
         wrk = bed.wrk();
+        callers = new OpenLoopCallers(bed, CONNECTIONS, Long.BYTES);
         turn = rounds.turnSeconds();
     }
 
@@ -55,9 +46,9 @@ final class OpenLoopCases {
                 "steady",
                 rounds.inTurns(
                         "steady",
-                        () -> offer(berth, WARM, rate, turn, NOTHING),
+                        () -> callers.offer(berth, WARM, rate, turn, NOTHING),
                         "nginx",
-                        () -> offer(nginx, WARM, rate, turn, NOTHING)),
+                        () -> callers.offer(nginx, WARM, rate, turn, NOTHING)),
                 2.5);
         count(
                 "the front end stalls",
@@ -73,7 +64,8 @@ final class OpenLoopCases {
         count("a cold function", List.of("cold"), rate, NOTHING, 1);
         final double own = closedLoop(berth, 2 * turn);
         final Turn overload =
-                rounds.run("overload", () -> offer(berth, WARM, 1.5 * own, 2 * turn, NOTHING));
+                rounds.run(
+                        "overload", () -> callers.offer(berth, WARM, 1.5 * own, 2 * turn, NOTHING));
         rounds.once(
                 "1.5 times the capacity",
                 "calls/s",
@@ -107,42 +99,7 @@ final class OpenLoopCases {
             final Runnable disturbance,
             final double atMost)
             throws IOException {
-        rounds.run(name, () -> offer(berth, functions, rate, 4 * turn, disturbance));
-        rounds.slowCalls(name, slowCalls, rate, atMost);
-    }
-
-    private Turn offer(
-            final URI url,
-            final List<String> functions,
-            final double rate,
-            final int seconds,
-            final Runnable disturbance) {
-        final PoissonArrivals arrivals = PoissonArrivals.of(rate, seconds, functions.size());
-        final Queue<LoadCall> ended = new ConcurrentLinkedQueue<>();
-        final HttpLoadTarget target =
-                new HttpLoadTarget(
-                        new InetSocketAddress(url.getHost(), url.getPort()),
-                        CONNECTIONS,
-                        functions,
-                        Long.BYTES,
-                        DEADLINE);
-        try (BackgroundLoad load = new BackgroundLoad(arrivals, target, DEADLINE, ended::add)) {
-            bed.pass(Duration.ofSeconds(seconds).dividedBy(5));
-            disturbance.run();
-            bed.await(
-                    Harness.LIMIT.plusSeconds(seconds), () -> "the calls to finish", load::isOver);
-            load.failIfBroken();
-            final long endNs = load.startNs() + TimeUnit.SECONDS.toNanos(seconds);
-            final List<LoadCall> results = ended.stream().filter(LoadCall::isOk).toList();
-            final Histogram latencies = new Histogram(3);
-            results.forEach(call -> latencies.recordValue(call.lengthNs()));
-            slowCalls = arrivals.size() - latencies.getCountBetweenValues(0, SLOW_NS);
-            return new Turn(
-                    (double) results.stream().filter(call -> call.endNs() - endNs < 0).count()
-                            / seconds,
-                    latencies.getValueAtPercentile(50) / 1e6,
-                    latencies.getValueAtPercentile(99) / 1e6,
-                    arrivals.size() - results.size());
-        }
+        rounds.run(name, () -> callers.offer(berth, functions, rate, 4 * turn, disturbance));
+        rounds.slowCalls(name, callers.slowCalls(), rate, atMost);
     }
 }

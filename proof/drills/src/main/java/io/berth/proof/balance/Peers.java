@@ -1,5 +1,6 @@
 package io.berth.proof.balance;
 
+import io.berth.bench.latency.ThreadTimes;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.output.PlainText;
 import io.berth.transport.FreePorts;
@@ -11,7 +12,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** What a user would run instead of Berth: two servers behind HAProxy or nginx, on loopback. */
 final class Peers implements AutoCloseable {
@@ -50,6 +53,8 @@ final class Peers implements AutoCloseable {
             events { worker_connections 2048; }
             http {
                 access_log off;
+                client_body_buffer_size 1m;
+                proxy_buffers 32 32k;
                 client_body_temp_path body;
                 proxy_temp_path proxy;
                 fastcgi_temp_path fastcgi;
@@ -77,6 +82,7 @@ final class Peers implements AutoCloseable {
     private final Host host;
     private final Processes processes;
     private final FreePorts ports = new FreePorts();
+    private final Map<ProcessHandle, String> names = new HashMap<>();
 
     Peers(final Testbed bed) {
         this.bed = bed;
@@ -144,6 +150,7 @@ final class Peers implements AutoCloseable {
             throws IOException {
         final Path log = bed.write(".log", "");
         final Process process = processes.start(command, log);
+        names.put(process.toHandle(), name);
         bed.await(name + " to listen", () -> !process.isAlive() || listens(port));
         if (!process.isAlive()) {
             throw new CheckFailed(
@@ -152,6 +159,12 @@ final class Peers implements AutoCloseable {
                             + PlainText.printable(String.join(" ", Files.readAllLines(log))));
         }
         return URI.create("http://" + LOOPBACK + ":" + port + "/");
+    }
+
+    ThreadTimes times() {
+        final ThreadTimes times = new ThreadTimes();
+        names.forEach((process, name) -> times.add(name, process));
+        return times;
     }
 
     private static boolean listens(final int port) {

@@ -1,5 +1,6 @@
 package io.berth.proof.balance;
 
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.ops.output.Choices;
 import io.berth.proof.balance.Comparison.Bound;
 import io.berth.proof.front.Turn;
@@ -20,11 +21,6 @@ final class Rounds {
         Pairs(final String against) {
             this(against, new ArrayList<>(), new ArrayList<>());
         }
-
-        void add(final Turn ofBerth, final Turn ofReference) {
-            berth.add(ofBerth);
-            reference.add(ofReference);
-        }
     }
 
     private final Testbed bed;
@@ -39,10 +35,6 @@ final class Rounds {
         this.part = part;
         this.count = count;
         this.turnSeconds = turnSeconds;
-    }
-
-    int count() {
-        return count;
     }
 
     int turnSeconds() {
@@ -70,16 +62,32 @@ final class Rounds {
     /** Runs the loads on Berth and on the reference alternately. The first round is a warm-up. */
     Pairs inTurns(final String what, final Load berth, final String against, final Load reference)
             throws IOException {
-        final Pairs pairs = new Pairs(against);
-        for (int round = 0; round <= count; round++) {
-            final String name = what + (round == 0 ? ", warm-up" : ", round " + round);
-            final Turn ofBerth = run(name + ", Berth", berth);
-            final Turn ofReference = run(name + ", " + against, reference);
-            if (round > 0) {
-                pairs.add(ofBerth, ofReference);
-            }
-        }
-        return pairs;
+        return inTurns(
+                1,
+                what,
+                () -> run(what + ", Berth", berth),
+                against,
+                () -> run(what + ", " + against, reference));
+    }
+
+    /**
+     * Runs two loads alternately that wait for the cluster and record their failures themselves.
+     */
+    Pairs inTurns(
+            final int warmUps,
+            final String what,
+            final Load berth,
+            final String against,
+            final Load reference)
+            throws IOException {
+        final Results<Load, Turn> turns =
+                bed.rounds(warmUps, count).run(what, List.of(berth, reference), Load::run);
+        return new Pairs(against, turns.of(berth), turns.of(reference));
+    }
+
+    /** Runs one load in every round. */
+    List<Turn> alone(final String what, final Load load) throws IOException {
+        return bed.rounds(0, count).run(what, List.of(load), only -> run(what, only)).of(load);
     }
 
     void rate(final String name, final Pairs pairs, final double atLeast) {
@@ -141,6 +149,7 @@ final class Rounds {
                         calls,
                         rate,
                         calls / rate,
+                        null,
                         Bound.atMost(atMost)));
     }
 

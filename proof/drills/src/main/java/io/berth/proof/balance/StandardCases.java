@@ -81,16 +81,15 @@ final class StandardCases {
 
     /** Saturates each worker's CPU in turn and keeps the worse result: calls may run on either. */
     private Pairs withATakenCpu(final URI berth) throws IOException {
-        final Pairs pairs = new Pairs("no load");
-        for (int round = 0; round < rounds.count(); round++) {
-            final Turn quiet = rounds.run("1 caller", load(berth, 1));
-            pairs.add(
-                    Stream.of(whileTaken(berth, 0), whileTaken(berth, 1))
-                            .max(Comparator.comparingDouble(Turn::p50Ms))
-                            .orElseThrow(),
-                    quiet);
-        }
-        return pairs;
+        return rounds.inTurns(
+                0,
+                "a taken CPU",
+                () ->
+                        Stream.of(whileTaken(berth, 0), whileTaken(berth, 1))
+                                .max(Comparator.comparingDouble(Turn::p50Ms))
+                                .orElseThrow(),
+                "no load",
+                () -> rounds.run("1 caller", load(berth, 1)));
     }
 
     private Turn whileTaken(final URI berth, final int worker) throws IOException {
@@ -104,16 +103,25 @@ final class StandardCases {
     private Pairs besideBusyNeighbour(final URI neighbour) throws IOException {
         final URI empty = verified(bed.deployPython("empty", Scripts.PYTHON_EMPTY));
         warmUp(empty, 1, 1);
-        final Pairs pairs = new Pairs("alone");
-        for (int round = 0; round < rounds.count(); round++) {
-            final Turn alone = rounds.run("empty function alone", load(empty, 1));
-            final Process others =
-                    wrk.start(neighbour, NEIGHBOURS, settleSeconds + rounds.turnSeconds() + 1);
-            bed.pass(Duration.ofSeconds(settleSeconds));
-            pairs.add(rounds.runConcurrently("empty function, 48 others", load(empty, 1)), alone);
-            rounds.runConcurrently("the 48 others", () -> wrk.finish(others));
-        }
-        return pairs;
+        final Load beside =
+                () -> {
+                    final Process others =
+                            wrk.start(
+                                    neighbour,
+                                    NEIGHBOURS,
+                                    settleSeconds + rounds.turnSeconds() + 1);
+                    bed.pass(Duration.ofSeconds(settleSeconds));
+                    final Turn turn =
+                            rounds.runConcurrently("empty function, 48 others", load(empty, 1));
+                    rounds.runConcurrently("the 48 others", () -> wrk.finish(others));
+                    return turn;
+                };
+        return rounds.inTurns(
+                0,
+                "a busy neighbour",
+                beside,
+                "alone",
+                () -> rounds.run("empty function alone", load(empty, 1)));
     }
 
     /** Compares Berth with nginx, using an empty Node function to show the overhead per call. */
@@ -126,16 +134,13 @@ final class StandardCases {
                 "1 caller", rounds.inTurns("1 caller", load(berth, 1), "nginx", load(peer, 1)), 2);
 
         // Measure 8 callers first, because the sandboxes started for 64 callers would stay.
-        final Pairs scaling = new Pairs("8 callers");
-        for (int round = 0; round < rounds.count(); round++) {
-            scaling.reference().add(rounds.run("8 callers", load(berth, 8)));
-        }
+        final List<Turn> few = rounds.alone("8 callers", load(berth, 8));
         final Pairs many =
                 rounds.inTurns("64 callers", load(berth, MANY), "nginx", load(peer, MANY));
-        scaling.berth().addAll(many.berth());
+
         rounds.rate("64 callers", many, 0.6);
         rounds.p99("64 callers", many, 2);
-        rounds.rate("64 callers", scaling, 1);
+        rounds.rate("64 callers", new Pairs("8 callers", many.berth(), few), 1);
     }
 
     void bursts() throws IOException {

@@ -34,10 +34,15 @@ final class Testbed extends Harness {
         this.host = host;
     }
 
-    void start(final Part.Layout layout) throws IOException {
+    /** Creates the directory for the files of the peers and of wrk. */
+    void prepare() throws IOException {
         final Path directory = Files.createTempDirectory("berth-bench-");
         own(() -> FileTrees.delete(directory));
         scratch = directory;
+    }
+
+    void start(final Part.Layout layout) throws IOException {
+        prepare();
         if (layout.isPinned()) {
             // Calibrate before the cluster starts, while the machine is still quiet.
             stepsPerSecond =

@@ -9,14 +9,14 @@ import io.berth.control.ControlJson;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.local.LocalCluster;
+import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Harness;
+import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,11 +26,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A cluster of one node, one worker and one front end, which a build's own {@code berth} command
- * starts with default settings, but without an event store. Any thread may call a function or close
- * the cluster.
+ * A cluster with one worker and one front end, which a build's own {@code berth} command starts
+ * with default settings. Any thread may call a function or close the cluster.
  */
-final class Build implements AutoCloseable {
+public final class Build implements AutoCloseable {
     private static final String FUNCTIONS = "/2015-03-31/functions";
     private static final int TIMEOUT_S = 30;
     private static final int MAX_REASON = 300;
@@ -51,7 +50,7 @@ final class Build implements AutoCloseable {
         this.knowsEvents = knowsEvents;
     }
 
-    static Build current() throws IOException {
+    public static Build current() throws IOException {
         return new Build(
                 "this build",
                 List.of(
@@ -64,7 +63,7 @@ final class Build implements AutoCloseable {
                 true);
     }
 
-    static Build baseline(final Path berth) throws IOException {
+    public static Build baseline(final Path berth) throws IOException {
         final String program = berth.toAbsolutePath().toString();
         final ProcessBuilder help =
                 new ProcessBuilder(program, "cluster", "start", "--help").redirectErrorStream(true);
@@ -77,27 +76,43 @@ final class Build implements AutoCloseable {
         }
     }
 
-    /** Starts the processes that are not running, and waits until the cluster is ready. */
-    synchronized void start() throws IOException {
+    /**
+     * Starts the processes that are not running, with one node and no event store, and waits until
+     * they are ready.
+     */
+    void start() throws IOException {
+        // The rest of the warm-up would run beside the measured starts.
+        start(
+                knowsEvents ? List.of("--nodes=1", "--event-members=0") : List.of("--nodes=1"),
+                Map.of(WarmUpSettings.CALLS_VARIABLE, "400"));
+    }
+
+    /** Starts the cluster with three nodes and an event store, as users get it. */
+    public LocalCluster startWhole() throws IOException {
+        start(List.of(), Map.of());
+        return LocalCluster.open(directory);
+    }
+
+    public URI urlOf(final String function) {
+        return HttpCaller.invocations("http://127.0.0.1:" + port, function);
+    }
+
+    private synchronized void start(final List<String> options, final Map<String, String> defaults)
+            throws IOException {
         if (isClosed) {
             throw new CheckFailed("stopped");
         }
         if (port == 0) {
-            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                port = free.getLocalPort();
-            }
+            port = new FreePorts().next();
         }
         final List<String> command = new ArrayList<>(berth);
-        command.addAll(List.of("cluster", "start", "--nodes=1", "--workers=1"));
+        command.addAll(List.of("cluster", "start", "--workers=1"));
         command.addAll(List.of("--dir=" + directory, "--http=" + port));
-        if (knowsEvents) {
-            command.add("--event-members=0");
-        }
+        command.addAll(options);
         final Path log = scratch.resolve("start.log");
         final ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        // The rest of the warm-up would run beside the measured starts.
-        builder.environment().putIfAbsent(WarmUpSettings.CALLS_VARIABLE, "400");
+        defaults.forEach(builder.environment()::putIfAbsent);
         // Both builds must run on the same Java, which is also that of the Java function.
         builder.environment().put("BERTH_JAVA_HOME", System.getProperty("java.home"));
         final Process process = builder.start();
@@ -125,7 +140,7 @@ final class Build implements AutoCloseable {
         start();
     }
 
-    void create(final String function, final ColdFunction code) throws IOException {
+    public void create(final String function, final ColdFunction code) throws IOException {
         send(
                 "POST",
                 FUNCTIONS,

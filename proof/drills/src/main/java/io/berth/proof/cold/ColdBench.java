@@ -1,5 +1,6 @@
 package io.berth.proof.cold;
 
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.ops.CheckFailed;
 import io.berth.proof.harness.Harness;
 import java.io.IOException;
@@ -193,15 +194,10 @@ public final class ColdBench extends Harness {
     /** Returns the figures by build and round. The builds alternate in going first. */
     private double[][] inTurns(final String what, final int rounds, final Turn turn)
             throws IOException {
-        final double[][] ms = new double[builds.size()][rounds];
-        for (int round = 0; round < rounds; round++) {
-            step("%s: %d of %d", what, round + 1, rounds);
-            for (int i = 0; i < builds.size(); i++) {
-                final int build = (round + i) % builds.size();
-                ms[build][round] = turn.run(builds.get(build));
-            }
-        }
-        return ms;
+        final Results<Build, Double> ms = rounds(0, rounds).run(what, builds, turn::run);
+        return builds.stream()
+                .map(build -> ms.figures(build, Double::doubleValue))
+                .toArray(double[][]::new);
     }
 
     private void report(final String what, final double[][] ms) {

@@ -37,7 +37,10 @@ public record ColdFunction(
     }
 
     static ColdFunction node() {
-        final String source = "exports.handler = async (event) => ({ hello: event.name });\n";
+        return node("exports.handler = async (event) => ({ hello: event.name });\n");
+    }
+
+    public static ColdFunction node(final String source) {
         return small("Node", "nodejs", "app.handler", "app.js", source.getBytes(UTF_8));
     }
 

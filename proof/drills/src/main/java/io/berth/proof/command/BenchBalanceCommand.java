@@ -43,8 +43,9 @@ final class BenchBalanceCommand extends ReportingCommand {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            defaultValue = "3",
-            description = "Measured rounds of each case, 1 to 100 (default: ${DEFAULT-VALUE}).")
+            defaultValue = "5",
+            description =
+                    "Measured rounds of each case, 1 to 100; intervals need 5 (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
@@ -58,9 +59,7 @@ final class BenchBalanceCommand extends ReportingCommand {
     @Override
     protected void execute() {
         Checks.range("--rounds", rounds, 1, 100);
-        Checks.check(
-                turn.getNano() == 0 && turn.toSeconds() >= 1 && turn.toSeconds() <= 60,
-                "--turn must be whole seconds from 1s to 60s");
+        checkTurn(turn);
         final List<Part> parts = parts();
         final Host host = Host.local();
         host.obstacle(parts)
@@ -126,12 +125,20 @@ final class BenchBalanceCommand extends ReportingCommand {
                 .column("Berth", one -> PlainText.number(one.berth()))
                 .column("against", Comparison::against)
                 .column("", one -> PlainText.number(one.reference()))
-                .column("ratio", Comparison::ratioText)
+                .column(
+                        "ratio",
+                        one -> one.interval() == null ? one.ratioText() : one.interval().text())
                 .column("target", one -> one.bound().text())
                 .column("", one -> one.isMet() ? "met" : "MISSED")
                 .print(out);
         out.printf(
                 "%d of %d targets are met%n",
                 comparisons.stream().filter(Comparison::isMet).count(), comparisons.size());
+    }
+
+    static void checkTurn(final Duration turn) {
+        Checks.check(
+                turn.getNano() == 0 && turn.toSeconds() >= 1 && turn.toSeconds() <= 60,
+                "--turn must be whole seconds from 1s to 60s");
     }
 }

@@ -94,9 +94,7 @@ final class BenchColdCommand extends ReportingCommand {
         Checks.range("--starts", starts, LatencyPlan.LEAST_ROUNDS, 1_000);
         Checks.range("--rounds", rounds, LatencyPlan.LEAST_ROUNDS, 100);
         Checks.range("--memory", memoryMb, 128, 4_096);
-        Checks.check(
-                baseline == null || Files.isRegularFile(baseline) && Files.isExecutable(baseline),
-                "--baseline: " + baseline + " is not a program; name the other build's bin/berth");
+        checkBaseline(baseline);
         final List<Part> parts = parts();
         final List<ColdFunction> own =
                 functions.stream().map(text -> ColdFunction.parse(text, memoryMb)).toList();
@@ -164,5 +162,11 @@ final class BenchColdCommand extends ReportingCommand {
                 ? "-"
                 : String.format(
                         Locale.ROOT, "%.1f (%.1f to %.1f)", ms.median(), ms.low(), ms.high());
+    }
+
+    static void checkBaseline(final Path baseline) {
+        Checks.check(
+                baseline == null || Files.isRegularFile(baseline) && Files.isExecutable(baseline),
+                "--baseline: " + baseline + " is not a program; name the other build's bin/berth");
     }
 }

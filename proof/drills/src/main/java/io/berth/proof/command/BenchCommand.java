@@ -68,6 +68,7 @@ import picocli.CommandLine.Option;
     BenchPerSandboxCommand.class,
     BenchFrontEndCommand.class,
     BenchRoutesCommand.class,
+    BenchCostCommand.class,
     BenchTracingCommand.class,
     BenchEventsCommand.class,
     BenchBalanceCommand.class,
@@ -310,6 +311,13 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
                         DurationConverter.format(Duration.ofNanos(plan.sliceNs())),
                         DurationConverter.format(Duration.ofNanos(plan.runInNs()))));
         settings(plan, report).forEach((key, value) -> out.println(key + ": " + value));
+        final CostTable costs = new CostTable();
+        report.results()
+                .forEach(
+                        result ->
+                                costs.add(
+                                        result.label() + ", " + result.subject(), result.costs()));
+        costs.print(out);
         printResults(report);
         printRatios(report);
     }

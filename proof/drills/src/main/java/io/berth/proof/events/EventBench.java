@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FunctionRuntime;
 import io.berth.config.BackgroundThread;
@@ -33,7 +34,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
-import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -186,14 +186,14 @@ public final class EventBench extends Harness {
                 (name, load) -> {
                     step("warming up: %s", name);
                     Senders.perSecond(settings.warmUp, load);
-                    rates.put(name, new double[settings.rounds]);
                 });
-        inRounds(
-                "events a second",
-                round ->
-                        loads.forEach(
-                                (name, load) ->
-                                        rates.get(name)[round] = Senders.perSecond(TURN, load)));
+        final Results<String, Double> turns =
+                rounds(0, settings.rounds)
+                        .run(
+                                "events a second",
+                                List.copyOf(loads.keySet()),
+                                name -> Senders.perSecond(TURN, loads.get(name)));
+        loads.keySet().forEach(name -> rates.put(name, turns.figures(name, Double::doubleValue)));
         final Map<String, Integer> least = Map.of(OVER_HTTP, 3_000, run, 1_500);
         rates.forEach(
                 (name, all) ->
@@ -206,9 +206,7 @@ public final class EventBench extends Harness {
     }
 
     private void measureLatency() {
-        final double[] echo = new double[settings.rounds];
-        final double[] http = new double[settings.rounds];
-        final double[] client = new double[settings.rounds];
+        final double[][] us;
         try (SyncedEcho floor = own(new SyncedEcho());
                 Senders.Connection connection = connect(STORED)) {
             step("warming up: a synced echo");
@@ -218,23 +216,21 @@ public final class EventBench extends Harness {
                 floor.echoNs();
                 connection.send();
             }
-            inRounds(
-                    "one event at a time",
-                    round -> {
-                        echo[round] = percentileUs(50, SAMPLES, floor::echoNs);
-                        http[round] = percentileUs(50, SAMPLES, () -> timeNs(connection::send));
-                        client[round] =
-                                percentileUs(50, SAMPLES, () -> timeNs(() -> submit().join()));
-                    });
+            us =
+                    inRounds(
+                            "one event at a time",
+                            () -> percentileUs(50, SAMPLES, floor::echoNs),
+                            () -> percentileUs(50, SAMPLES, () -> timeNs(connection::send)),
+                            () -> percentileUs(50, SAMPLES, () -> timeNs(() -> submit().join())));
         }
+        final double[] echo = us[0];
         targets.add(figure("us of a synced echo, p50", echo));
-        targets.add(PairedRatio.of(http, echo).atMost(3, "one event " + OVER_HTTP + " to that"));
-        targets.add(PairedRatio.of(client, echo).atMost(3, "one event " + BY_CLIENT + " to that"));
+        targets.add(PairedRatio.of(us[1], echo).atMost(3, "one event " + OVER_HTTP + " to that"));
+        targets.add(PairedRatio.of(us[2], echo).atMost(3, "one event " + BY_CLIENT + " to that"));
     }
 
     private void measureNeighbour() {
-        final double[] alone = new double[settings.rounds];
-        final double[] beside = new double[settings.rounds];
+        final double[][] us;
         try (Senders.Connection calls = connect(CALLED)) {
             step("warming up: synchronous calls");
             Senders.perSecond(
@@ -251,10 +247,8 @@ public final class EventBench extends Harness {
                                     return timeNs(calls::send);
                                 });
                     };
-            inRounds(
-                    "synchronous calls beside events",
-                    round -> {
-                        alone[round] = p99.getAsDouble();
+            final DoubleSupplier beside =
+                    () -> {
                         final AtomicBoolean continues = new AtomicBoolean(true);
                         final Runnable pace = pace(BACKGROUND_RATE);
                         final CompletableFuture<Long> events =
@@ -267,14 +261,16 @@ public final class EventBench extends Harness {
                                                         }),
                                         BackgroundThread.onDemand("berth-bench-events"));
                         pass(Duration.ofMillis(300));
-                        beside[round] = p99.getAsDouble();
+                        final double besideUs = p99.getAsDouble();
                         continues.set(false);
                         events.join();
-                    });
+                        return besideUs;
+                    };
+            us = inRounds("synchronous calls beside events", p99, beside);
         }
-        targets.add(figure("us of a synchronous call, p99", alone));
+        targets.add(figure("us of a synchronous call, p99", us[0]));
         targets.add(
-                PairedRatio.of(beside, alone)
+                PairedRatio.of(us[1], us[0])
                         .atMost(2, "the same beside " + BACKGROUND_RATE + " events/s, to that"));
     }
 
@@ -312,44 +308,47 @@ public final class EventBench extends Harness {
 
     /** Returns the rates, the leader's memory and the fail-over times of all rounds. */
     private double[][] measureStore(final String name) {
-        final double[][] figures = new double[3][settings.rounds];
+
         // A fail-over leaves members with cold compilers, so the rates come first.
         step("warming up: %s", name);
         Senders.perSecond(settings.warmUp, continues -> overHttp(STORED, continues));
-        inRounds(
-                name,
-                round -> {
-                    figures[0][round] =
-                            Senders.perSecond(
-                                    TURN.multipliedBy(2), continues -> overHttp(STORED, continues));
-                    figures[1][round] =
-                            new ProcFiles(store.leader().identity().orElseThrow().pid())
-                                            .status()
-                                            .rss()
-                                    / (double) (1 << 20);
-                });
-        inRounds(
-                "fail-over with " + name,
-                round -> {
-                    final LocalProcess leader = store.leader();
-                    figures[2][round] =
-                            timeNs(
-                                            () -> {
-                                                store.kill(List.of(leader));
-                                                submit().join();
-                                            })
-                                    / 1e6;
-                    store.startAll();
-                });
-        return figures;
+        final double[][] steady =
+                inRounds(
+                        name,
+                        () ->
+                                Senders.perSecond(
+                                        TURN.multipliedBy(2),
+                                        continues -> overHttp(STORED, continues)),
+                        () ->
+                                new ProcFiles(store.leader().identity().orElseThrow().pid())
+                                                .status()
+                                                .rss()
+                                        / (double) (1 << 20));
+        return new double[][] {
+            steady[0], steady[1], inRounds("fail-over with " + name, this::failOverMs)[0]
+        };
     }
 
-    private void inRounds(final String what, final IntConsumer round) {
-        for (int i = 0; i < settings.rounds; i++) {
-            failIfClosed();
-            step("%s, round %d of %d", what, i + 1, settings.rounds);
-            round.accept(i);
-        }
+    private double failOverMs() {
+        final LocalProcess leader = store.leader();
+        final long tookNs =
+                timeNs(
+                        () -> {
+                            store.kill(List.of(leader));
+                            submit().join();
+                        });
+        store.startAll();
+        return tookNs / 1e6;
+    }
+
+    /** Lets the measurements take turns, and returns their figures by measurement and round. */
+    private double[][] inRounds(final String what, final DoubleSupplier... measurements) {
+        final Results<DoubleSupplier, Double> turns =
+                rounds(0, settings.rounds)
+                        .run(what, List.of(measurements), DoubleSupplier::getAsDouble);
+        return Arrays.stream(measurements)
+                .map(one -> turns.figures(one, Double::doubleValue))
+                .toArray(double[][]::new);
     }
 
     private static long timeNs(final Runnable work) {

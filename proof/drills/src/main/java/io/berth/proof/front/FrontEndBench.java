@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FileTrees;
@@ -140,22 +141,23 @@ public final class FrontEndBench extends Harness {
     }
 
     private void measureLatency() {
-        step("one call at a time");
+
         final byte[] payload = HttpCaller.PAYLOAD.getBytes(UTF_8);
-        final double[] direct = new double[rounds];
+        final double[] direct;
         final double[] more = new double[rounds];
         try (BerthClient client = BerthClient.connect(cluster().ingress());
                 HttpCaller http = new HttpCaller(subjects.get(SYNTHETIC))) {
-            for (int round = -rounds; round < rounds; round++) {
-                final int kept = Math.max(0, round);
-                direct[kept] =
-                        medianUs(
-                                () ->
-                                        client.invoke(TENANT + "/synthetic", payload)
-                                                .join()
-                                                .orThrow());
-                more[kept] = medianUs(http::call) - direct[kept];
-            }
+            final Runnable byClient =
+                    () -> client.invoke(TENANT + "/synthetic", payload).join().orThrow();
+            final Runnable overHttp = http::call;
+            final Results<Runnable, Double> us =
+                    rounds(rounds, rounds)
+                            .run(
+                                    "one call at a time",
+                                    List.of(byClient, overHttp),
+                                    FrontEndBench::medianUs);
+            direct = us.figures(byClient, Double::doubleValue);
+            Arrays.setAll(more, round -> us.of(overHttp).get(round) - direct[round]);
         }
         figure(
                 "us of a call by the Aeron client, p50",
@@ -198,15 +200,15 @@ public final class FrontEndBench extends Harness {
 
     private void measureRates(final Wrk wrk) throws IOException {
         final Map<String, double[]> rates = new LinkedHashMap<>();
-        for (int round = 0; round < rounds; round++) {
-            step("64 connections, round %d of %d", round + 1, rounds);
-            for (final String subject : subjects.keySet()) {
-                rates.computeIfAbsent(subject, first -> new double[rounds])[round] =
-                        wrk.callsPerSecond(subjects.get(subject), 1);
-                // Let the server finish its backlog, which would otherwise slow the next server.
-                await(subject, () -> answers(subject));
-            }
-        }
+        final Results<String, Double> turns =
+                rounds(0, rounds)
+                        .run(
+                                "64 connections",
+                                List.copyOf(subjects.keySet()),
+                                subject -> rate(wrk, subject));
+        subjects.keySet()
+                .forEach(
+                        subject -> rates.put(subject, turns.figures(subject, Double::doubleValue)));
         rates.forEach(
                 (subject, all) ->
                         figure("calls/s: " + subject, PairedRatio.of(Arrays.stream(all)).text()));
@@ -218,6 +220,13 @@ public final class FrontEndBench extends Harness {
                                 .atLeast(10, own + " to " + OFFLINE));
             }
         }
+    }
+
+    private double rate(final Wrk wrk, final String subject) throws IOException {
+        final double rate = wrk.callsPerSecond(subjects.get(subject), 1);
+        // Let the server finish its backlog, which would otherwise slow the next server.
+        await(subject, () -> answers(subject));
+        return rate;
     }
 
     private static PairedRatio ratio(final double[] of, final double[] to) {

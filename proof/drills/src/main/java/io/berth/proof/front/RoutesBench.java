@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.FunctionSettings;
 import io.berth.code.CodeClient;
 import io.berth.code.FileTrees;
@@ -50,19 +51,7 @@ exports.handler = async (event) => ({
     private final int rounds;
     private final int warmUpS;
 
-    private record Subject(String name, Wrk wrk, URI url, List<Turn> alone, List<Turn> together) {
-        Subject(final String name, final Wrk wrk, final URI url) {
-            this(name, wrk, url, new ArrayList<>(), new ArrayList<>());
-        }
-
-        double[] latenciesUs() {
-            return alone.stream().mapToDouble(turn -> 1e3 * turn.p50Ms()).toArray();
-        }
-
-        double[] costsUs() {
-            return together.stream().mapToDouble(turn -> 1e6 / turn.callsPerSecond()).toArray();
-        }
-    }
+    private record Subject(String name, Wrk wrk, URI url) {}
 
     public RoutesBench(final int rounds, final int warmUpS, final Consumer<String> steps) {
         super(steps);
@@ -76,22 +65,25 @@ exports.handler = async (event) => ({
             step("warming up " + subject.name);
             subject.wrk.run(subject.url, CONNECTIONS, warmUpS);
         }
-        for (int round = 0; round < rounds; round++) {
-            step("round %d of %d", round + 1, rounds);
-            // The order rotates, so that a machine that drifts favours none.
-            for (int i = 0; i < subjects.size(); i++) {
-                final Subject subject = subjects.get((round + i) % subjects.size());
-                subject.alone.add(turn(subject, 1));
-                subject.together.add(turn(subject, CONNECTIONS));
-            }
-        }
+        final Results<Subject, Turn> alone =
+                rounds(0, rounds).run("one caller", subjects, subject -> turn(subject, 1));
+        final Results<Subject, Turn> together =
+                rounds(0, rounds)
+                        .run(
+                                CONNECTIONS + " callers",
+                                subjects,
+                                subject -> turn(subject, CONNECTIONS));
         final List<Target> targets = new ArrayList<>();
-        compare(targets, subjects, "p50 of one caller", Subject::latenciesUs);
+        compare(
+                targets,
+                subjects,
+                "p50 of one caller",
+                subject -> alone.figures(subject, turn -> 1e3 * turn.p50Ms()));
         compare(
                 targets,
                 subjects,
                 "time per call of " + CONNECTIONS + " callers",
-                Subject::costsUs);
+                subject -> together.figures(subject, turn -> 1e6 / turn.callsPerSecond()));
         return targets;
     }
 

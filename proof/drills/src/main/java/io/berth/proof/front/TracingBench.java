@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.code.FileTrees;
 import io.berth.front.trace.TraceSettings;
 import io.berth.ops.local.LocalClusterContext;
@@ -66,16 +67,15 @@ public final class TracingBench extends Harness {
         step("warming up");
         wrk.callsPerSecond(plain, warmUpS);
         double tracedCalls = wrk.callsPerSecond(traced, warmUpS) * warmUpS;
-        final double[] off = new double[rounds];
-        final double[] on = new double[rounds];
-        for (int round = 0; round < rounds; round++) {
-            step("round %d of %d", round + 1, rounds);
-            // The order alternates, so that a machine that drifts favours neither.
-            for (final URI url : round % 2 == 0 ? List.of(plain, traced) : List.of(traced, plain)) {
-                (url == plain ? off : on)[round] = wrk.callsPerSecond(url, TURN_S);
-            }
-            tracedCalls += on[round] * TURN_S;
-        }
+        final Results<URI, Double> rates =
+                rounds(0, rounds)
+                        .run(
+                                "tracing",
+                                List.of(plain, traced),
+                                url -> wrk.callsPerSecond(url, TURN_S));
+        final double[] off = rates.figures(plain, Double::doubleValue);
+        final double[] on = rates.figures(traced, Double::doubleValue);
+        tracedCalls += Arrays.stream(on).sum() * TURN_S;
         final double share = exportedCalls.sum() / tracedCalls;
         return List.of(
                 figure("calls/s without tracing", off),

@@ -1,6 +1,7 @@
 package io.berth.proof.process;
 
 import io.berth.bench.latency.PairedRatio;
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.AdminClient;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionInfo;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -97,15 +97,12 @@ public final class PerSandboxBench extends Harness {
         add(function("synthetic"), SLOTS);
         addScript("node", FunctionRuntime.NODE, "app.js", NODE);
         addScript("python3", FunctionRuntime.PYTHON, "app.py", PYTHON);
-        final double[][] ms = new double[subjects.size()][rounds];
-        for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-            step("%d rounds to go", rounds - round);
-            for (int i = 0; i < subjects.size(); i++) {
-                ms[i][Math.max(0, round)] = burstMs(subjects.get(i).name, WAIT);
-            }
-        }
-        return IntStream.range(0, subjects.size())
-                .mapToObj(i -> row(subjects.get(i), ms[i], ms[0]))
+        final Results<Subject, Double> ms =
+                rounds(WARM_UP_ROUNDS, rounds)
+                        .run("bursts", subjects, subject -> burstMs(subject.name, WAIT));
+        final double[] floorMs = ms.figures(subjects.get(0), Double::doubleValue);
+        return subjects.stream()
+                .map(subject -> row(subject, ms.figures(subject, Double::doubleValue), floorMs))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.berth.proof.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationResult;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * Measures warm calls and cold starts of sandbox processes, in alternation with their baselines.
@@ -110,15 +112,24 @@ public final class ProcessBench extends Harness {
     }
 
     private List<Row> warmCalls(final List<String> names, final int calls) {
-        final long[][] ns = new long[names.size()][2 * calls];
-        for (int from = 0; from < 2 * calls; from += CALLS_A_TURN) {
-            step("warm calls: %d of %d", from, 2 * calls);
-            for (int f = 0; f < names.size(); f++) {
-                for (int i = from; i < Math.min(from + CALLS_A_TURN, 2 * calls); i++) {
-                    ns[f][i] = call(names.get(f));
-                }
-            }
-        }
+        final int perTurn = Math.min(calls, CALLS_A_TURN);
+        final Results<String, long[]> turns =
+                rounds(0, (2 * calls + perTurn - 1) / perTurn)
+                        .run(
+                                "warm calls",
+                                names,
+                                name ->
+                                        LongStream.generate(() -> call(name))
+                                                .limit(perTurn)
+                                                .toArray());
+        final long[][] ns =
+                names.stream()
+                        .map(
+                                name ->
+                                        turns.of(name).stream()
+                                                .flatMapToLong(Arrays::stream)
+                                                .toArray())
+                        .toArray(long[][]::new);
         final List<Row> rows = new ArrayList<>();
         for (int f = 1; f < names.size(); f++) {
             rows.add(

@@ -76,11 +76,15 @@ public final class TransferBench {
             final Harness harness, final TransferLoad load, final int rounds) {
         final Histogram alone = new Histogram(3);
         final Histogram beside = new Histogram(3);
-        for (int round = 1; round <= rounds; round++) {
-            harness.step("small calls, round %d of %d", round, rounds);
-            load.callSmall(0, TURN_NS, alone);
-            load.callSmall(TRANSFERS, TURN_NS, beside);
-        }
+        harness.rounds(0, rounds)
+                .run(
+                        "small calls",
+                        List.of(0, TRANSFERS),
+                        transfers -> {
+                            final Histogram latencies = transfers == 0 ? alone : beside;
+                            load.callSmall(transfers, TURN_NS, latencies);
+                            return latencies;
+                        });
         final double ratio = us(beside, 99) / us(alone, 99);
         return new Target(
                 "p99 of small calls beside four transfers to that without",
