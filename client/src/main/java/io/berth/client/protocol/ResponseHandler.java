@@ -291,6 +291,7 @@ final class ResponseHandler {
         if (!mayHaveRun) {
             sendAgain(nowNs, slot, false);
         } else if (isKnown && message.end() != InvocationState.LOST) {
+            // The reported outcome is the last run's, so it must not be given to an earlier run.
             slot.bookingEnd = message.end();
             seekResult(
                     nowNs,

@@ -103,8 +103,8 @@ public final class RunPublisher {
         if (placement.isPipelined) {
             run.isPipelined(BooleanType.TRUE);
         } else {
-            // All workers read the layout without that field. A worker responds in the Run's
-            // version, so this makes it report its load with the result.
+            // Older workers reject the field isPipelined, so it is left out. A worker responds in
+            // the Run's version, and from version 3 on it reports its load with the result.
             header.blockLength(RunEncoder.isPipelinedEncodingOffset())
                     .version(placement.workerVersion);
             run.limit(run.offset() + RunEncoder.isPipelinedEncodingOffset());

@@ -46,7 +46,7 @@ final class ResultUpload {
         isStream = request.headers().contains(MODE, "streaming", true);
         final long announced = isStream ? 0 : HttpUtil.getContentLength(request, 0L);
         isTooLarge = announced > PayloadLimits.WHOLE;
-        // Parts may take a window's memory too, and are copied four more times.
+        // Holding a body of up to one window whole saves copies, and needs no more memory.
         held =
                 announced > 0 && announced <= PayloadLimits.WINDOW
                         ? Unpooled.buffer((int) announced, (int) announced)
