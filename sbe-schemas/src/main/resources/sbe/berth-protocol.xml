@@ -130,6 +130,7 @@
       <validValue name="BOOKING_TIMED_OUT" description="the same, as its last run was ended at the time limit">13</validValue>
       <validValue name="BOOKING_RUNS" description="the booking is recalled and ends with the run that goes on">14</validValue>
       <validValue name="RETIRING" description="the run in a shared sandbox is given up: nothing more begins there, and its slot stays held">15</validValue>
+      <validValue name="LEAVING" sinceVersion="4" description="the sandbox has traffic and its worker is about to drain, so it needs a replacement">16</validValue>
     </enum>
     <enum name="RefuseReason" encodingType="uint8" description="Why a worker refused a payload">
       <validValue name="NONE" description="not refused">0</validValue>

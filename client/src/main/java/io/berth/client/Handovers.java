@@ -1,5 +1,6 @@
 package io.berth.client;
 
+import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.HandoverStep;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
@@ -29,6 +30,9 @@ public final class Handovers {
     /** A step waits this long for the starts of the previous one. */
     private static final long LONGEST_STEP_NS = 1_000_000_000L;
 
+    /** Calls get this long to take the bookings that a long timeout allows only in a handover. */
+    private static final long BOOKING_NS = 200_000_000L;
+
     private static final int MAX_SANDBOXES = 0xFFFE;
 
     private final Session session;
@@ -39,7 +43,11 @@ public final class Handovers {
         <T> T ask(Function<AdminClient, T> request);
     }
 
-    private record Target(String tenant, String name, int sandboxes) {}
+    private record Target(String tenant, String name, int sandboxes, boolean isUnbooked) {
+        Target(final String tenant, final String name, final int sandboxes) {
+            this(tenant, name, sandboxes, false);
+        }
+    }
 
     public Handovers(final Session session) {
         this.session = session;
@@ -94,10 +102,13 @@ public final class Handovers {
                 : IntStream.of(route.version(), route.secondVersion());
     }
 
-    /** Returns the sandboxes that the bookings use, leaving out most of those that mostly idle. */
+    /** Returns the sandboxes that the calls use, leaving out most of those that mostly idle. */
     private static int needed(final FunctionInfo function) {
         if (function == null || function.bookings() == null) {
             return 0;
+        }
+        if (!function.bookings().allowed()) {
+            return Math.min(function.idle() + function.busy(), 2 * function.busy() + 1);
         }
         return Math.min(
                 Math.min(function.busy(), function.bookings().held()),
@@ -113,22 +124,50 @@ public final class Handovers {
 
     private <T> T around(final List<FunctionInfo> functions, final Supplier<T> change) {
         final List<Target> targets =
-                supported(
-                        functions.stream()
-                                .map(
-                                        one ->
-                                                new Target(
-                                                        one.settings().tenant(),
-                                                        one.settings().name(),
-                                                        needed(one))));
+                supported(functions.stream().filter(Handovers::mayBook).map(Handovers::targetOf));
         targets.forEach(target -> step(target, HandoverStep.BEGIN));
         try {
+            final List<Target> booked = awaitBookings(targets);
             final T result = change.get();
-            prepare(targets);
+            prepare(booked);
             return result;
         } finally {
             targets.forEach(target -> step(target, HandoverStep.END));
         }
+    }
+
+    private static boolean mayBook(final FunctionInfo function) {
+        return function.bookings() != null && function.bookings().mode() != BookingMode.OFF;
+    }
+
+    private static Target targetOf(final FunctionInfo function) {
+        return new Target(
+                function.settings().tenant(),
+                function.settings().name(),
+                needed(function),
+                !function.bookings().allowed());
+    }
+
+    /** Lets the functions that had no bookings take some, and drops those without traffic. */
+    private List<Target> awaitBookings(final List<Target> targets) {
+        final long endNs = System.nanoTime() + BOOKING_NS;
+        while (targets.stream().anyMatch(Target::isUnbooked) && endNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return targets.stream()
+                .map(target -> target.isUnbooked ? recount(target) : target)
+                .filter(target -> target.sandboxes > 0)
+                .toList();
+    }
+
+    private Target recount(final Target target) {
+        final FunctionInfo function =
+                session.ask(admin -> admin.describeFunction(target.tenant, target.name));
+        // The workers have not yet reported which of the new bookings are running.
+        return new Target(
+                target.tenant,
+                target.name,
+                function == null || function.bookings().held() == 0 ? 0 : function.busy());
     }
 
     private void prepare(final List<Target> targets) {

@@ -73,7 +73,12 @@ final class RequestDecoder extends IngressDecoder {
     /** Restricts the accepted values to those of this feature level, as older nodes do. */
     void featureLevel(final int featureLevel) {
         knownFlags = InvokeFlags.known(featureLevel);
-        newestKind = featureLevel < 2 ? WorkerEventKind.DRAINING : WorkerEventKind.RETIRING;
+        newestKind =
+                switch (featureLevel) {
+                    case 0, 1 -> WorkerEventKind.DRAINING;
+                    case 2, 3 -> WorkerEventKind.RETIRING;
+                    default -> WorkerEventKind.LEAVING;
+                };
     }
 
     @Override

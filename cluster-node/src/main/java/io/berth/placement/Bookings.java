@@ -75,11 +75,12 @@ public final class Bookings {
                                 state.functions.baseOf(function), FunctionTable.BOOKING_MODE));
     }
 
-    /** Whether the settings of the function allow bookings. */
+    /** Whether the function may have bookings. A handover needs them, whatever the timeout. */
     public boolean areAllowed(final int function) {
         final BookingMode mode = mode(function);
         return mode == BookingMode.AUTO
                 ? state.functions.get(function, FunctionTable.TIMEOUT_NS) <= MAX_TIMEOUT_NS
+                        || core.handovers.isUnderWay(function)
                 : mode == BookingMode.ON;
     }
 

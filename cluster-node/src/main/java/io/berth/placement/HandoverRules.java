@@ -89,10 +89,29 @@ public final class HandoverRules {
                 return functions.get(function, FunctionTable.KEPT_STARTING)
                         + (core.starts.choice.lacksOnlyStartSlot(function) ? 1 : 0);
             }
-            core.scaleUp.take(function);
-            core.sandboxes.start(function, worker, StartCause.EXPECTED);
+            start(function, worker);
         }
         return functions.get(function, FunctionTable.KEPT_STARTING);
+    }
+
+    /** Starts a successor on free capacity for a sandbox whose worker is about to drain. */
+    void replace(final int sandbox) {
+        final int function = state.sandboxes.get(sandbox, SandboxTable.FUNCTION);
+        final int leaving = state.sandboxes.get(sandbox, SandboxTable.WORKER);
+        if (state.level.isAtLeast(FeatureLevel.DEMAND)
+                && state.isInUse(leaving)
+                && !core.sandboxes.isStale(sandbox)
+                && core.rebalancer.mayStartInBackground(function)) {
+            final int worker = core.starts.choice.chooseInsteadOf(leaving, function);
+            if (worker != NONE) {
+                start(function, worker);
+            }
+        }
+    }
+
+    private void start(final int function, final int worker) {
+        core.scaleUp.take(function);
+        core.sandboxes.start(function, worker, StartCause.EXPECTED);
     }
 
     void onTimer(final int function) {
@@ -124,5 +143,6 @@ public final class HandoverRules {
             booking = next;
         }
         functions.set(function, FunctionTable.IN_HANDOVER, 0);
+        core.recalls.endUnwanted(function);
     }
 }

@@ -32,6 +32,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     private long labels;
     private int zone;
     private int pass;
+    private int excluded = NONE;
     private boolean wasByLoad;
 
     WorkerChoice(final PlacementCore core) {
@@ -81,11 +82,20 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
             }
         }
         if (passes == 1
+                && excluded == NONE
                 && state.functions.perSandbox(function) == 1
                 && core.simulated.placement() == null) {
             misses.add(labels, memoryMb, state.cell.get(CellTable.EVACUATED_ZONES), capacity);
         }
         return NONE;
+    }
+
+    /** Returns another worker than this one that fits, preferably in its zone, or -1. */
+    int chooseInsteadOf(final int worker, final int forFunction) {
+        excluded = worker;
+        final int chosen = choose(forFunction, workers.get(worker, WorkerTable.ZONE));
+        excluded = NONE;
+        return chosen;
     }
 
     /** Returns whether CPU load made the last {@link #choose} override the policy. */
@@ -240,7 +250,8 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     /** Returns whether the candidate is acceptable, given start failures and sharing support. */
     private boolean isTaken(final int candidate) {
         final int worker = state.candidates.get(candidate);
-        return !core.startFailures.isAvoided(function, worker, pass)
+        return worker != excluded
+                && !core.startFailures.isAvoided(function, worker, pass)
                 && core.shared.mayStartOn(worker, function);
     }
 

@@ -77,6 +77,9 @@ public final class WorkerEventHandler {
             case STOPPED:
                 stopped(sandbox);
                 return true;
+            case LEAVING:
+                core.handovers.replace(sandbox);
+                return true;
             default:
                 final int slot = Slots.of(sandbox, event.sandboxSlot);
                 return isHolder(slot, event.token) && applyToSlot(slot, event);

@@ -303,6 +303,8 @@ class IngressAdapterTest {
 
     @Test
     void shouldPassOnOnlyDefinedEventKindsAndReasons() {
+        assertKindsAndReasons(WorkerEventKind.LEAVING);
+        adapter.featureLevel(3);
         assertKindsAndReasons(WorkerEventKind.RETIRING);
         adapter.featureLevel(FeatureLevel.FIRST);
         assertKindsAndReasons(WorkerEventKind.DRAINING);

@@ -49,6 +49,14 @@ final class DemandScenarios {
                                     DemandScenarios::briefCalls),
                             Map.entry("a drain with a handover", DemandScenarios::drain),
                             Map.entry(
+                                    "a handover with a long timeout", DemandScenarios::longTimeout),
+                            Map.entry(
+                                    "a busy worker that is stopped",
+                                    scenarios -> scenarios.stoppedWorker(5 * SECOND)),
+                            Map.entry(
+                                    "a busy worker without bookings that is stopped",
+                                    scenarios -> scenarios.stoppedWorker(61 * SECOND)),
+                            Map.entry(
                                     "an overload whose callers time out",
                                     DemandScenarios::overload),
                             Map.entry(
@@ -240,6 +248,38 @@ final class DemandScenarios {
         finishHandover(former);
         scene.world.operator.say(
                 (session, id) -> new OperatorRequests.UndrainWorker(session, id, worker));
+    }
+
+    private void longTimeout() {
+        begin(1_000, 1_000);
+        scene.setTimeout(61 * SECOND);
+        scene.waits(FUNCTION, 40 * MS);
+        scene.keepBusy(0, FUNCTION, 1, SECOND);
+        scene.world.operator.handOver(FUNCTION, HandoverStep.BEGIN, 0);
+        scene.pass(200 * MS);
+        final Set<Long> booked = heldTokens();
+        scene.pass(200 * MS);
+        expect(heldTokens().equals(booked), "a handover has no bookings");
+        scene.world.operator.handOver(FUNCTION, HandoverStep.END, 0);
+        scene.pass(200 * MS);
+        expect(!heldTokens().containsAll(booked), "a booking outlasts its handover");
+        scene.expectAllRan();
+    }
+
+    private void stoppedWorker(final long timeoutNs) {
+        begin(4_000, 1_000);
+        scene.setTimeout(timeoutNs);
+        scene.waits(FUNCTION, 40 * MS);
+        scene.keepBusy(0, FUNCTION, 1, SECOND);
+        final SimulatedWorker leaving = scene.busyWorker();
+        leaving.drain();
+        scene.pass(400 * MS);
+        expect(scene.scenario.said("stopSandbox") == 0, "a worker drains before its replacements");
+        final long starts = scene.scenario.said("startSandbox");
+        scene.pass(2 * SECOND);
+        expect(scene.busyWorker() != leaving, "a stopped worker keeps its traffic");
+        expect(scene.scenario.said("startSandbox") == starts, "a call waits for a start");
+        scene.expectAllRan();
     }
 
     private void aliasRollback() {

@@ -5,8 +5,9 @@ import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.schemas.protocol.WorkerGoodbyeEncoder;
 
 /**
- * The shutdown sequence for a graceful stop or too many stuck sandboxes: refuse new work, wait for
- * runs, stop the sandboxes, notify the balancer, halt. Every step has a timeout.
+ * The shutdown sequence for a graceful stop or too many stuck sandboxes: wait for replacements if
+ * the stop is graceful, refuse new work, wait for runs, stop the sandboxes, notify the balancer,
+ * halt. Every step has a timeout.
  */
 final class DrainPlan {
     /**
@@ -36,6 +37,9 @@ final class DrainPlan {
     private HaltReason reason;
     private long stepNs;
 
+    /** It exists from the request for a graceful stop. */
+    private Replacements replacements;
+
     DrainPlan(
             final Registration registration,
             final EventSender events,
@@ -47,6 +51,20 @@ final class DrainPlan {
         this.results = results;
         this.table = table;
         this.supervisor = supervisor;
+    }
+
+    /** Drains as soon as the sandboxes that have traffic should have replacements. */
+    void stop(final long nowNs) {
+        if (replacements == null) {
+            replacements = new Replacements(registration, events, table, nowNs);
+        }
+        awaitReplacements(nowNs);
+    }
+
+    private void awaitReplacements(final long nowNs) {
+        if (step == Step.NONE && replacements != null && !replacements.poll(nowNs)) {
+            begin(nowNs, HaltReason.STOPPED);
+        }
     }
 
     void begin(final long nowNs, final HaltReason haltReason) {
@@ -74,6 +92,7 @@ final class DrainPlan {
     void poll(final long nowNs) {
         final long waitedNs = nowNs - stepNs;
         switch (step) {
+            case NONE -> awaitReplacements(nowNs);
             case WAITING -> {
                 final boolean quiet =
                         supervisor.endingRuns() == 0

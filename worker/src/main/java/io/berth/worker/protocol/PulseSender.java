@@ -37,9 +37,6 @@ final class PulseSender {
     private final WorkerPulseEncoder pulse = new WorkerPulseEncoder();
     private final Downgrade downgrade = new Downgrade(StructureCheck.protocol());
 
-    /** Whether the cluster's feature level allows load reports. */
-    private boolean isWanted;
-
     /** Whether the balancer may have no load report for this registration yet. */
     private boolean isUnknown = true;
 
@@ -68,20 +65,22 @@ final class PulseSender {
 
     /** Suspends load reports, since a new registration may be with a restored, older cluster. */
     void registered() {
-        isWanted = false;
+        registration.featureLevel = 0;
         isUnknown = true;
     }
 
     void acknowledged(final WorkerAckDecoder ack) {
-        isWanted =
+        registration.featureLevel =
                 ack.actingVersion() >= WorkerAckDecoder.featureLevelSinceVersion()
-                        && ack.featureLevel() >= LOAD_LEVEL;
+                        ? ack.featureLevel()
+                        : 0;
         if (ack.pulseNumber() == unconfirmedPulse) {
             unconfirmedPulse = 0;
         }
     }
 
     int poll(final long nowNs, final long lastEventSent) {
+        final boolean isWanted = registration.featureLevel >= LOAD_LEVEL;
         if (isWanted && load.cores > 0) {
             lookForNews(nowNs);
         }

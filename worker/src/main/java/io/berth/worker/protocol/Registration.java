@@ -31,6 +31,9 @@ final class Registration {
     long lastCommandApplied;
     long highestTokenSeen;
 
+    /** The cluster's feature level, or 0 if the leader has not named it. */
+    int featureLevel;
+
     /** Whether a new or duplicate command has yet to be acknowledged. */
     boolean confirmDue;
 

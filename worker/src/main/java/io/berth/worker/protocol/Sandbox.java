@@ -42,6 +42,15 @@ final class Sandbox extends Timed {
 
     int running;
 
+    long runsBegun;
+    long lastBegunNs;
+
+    /** How long the start took. */
+    long startNs;
+
+    /** Whether the balancer was asked for a replacement. */
+    boolean isLeaving;
+
     int listIndexInTable;
 
     FunctionUse use;

@@ -174,6 +174,8 @@ final class SandboxSupervisor {
         slot.requestSlot = run.requestSlot();
         slot.replyTo = replyTo;
         slot.begunNs = nowNs;
+        slot.sandbox.runsBegun++;
+        slot.sandbox.lastBegunNs = nowNs;
         slot.cause = RunSlot.Cause.NONE;
         slot.answered = false;
         slot.callerVersion = run.actingVersion();
@@ -395,7 +397,8 @@ final class SandboxSupervisor {
         registration.counts.sandboxesStarted++;
         registration.observer.onSandboxStarted(
                 sandboxId, sandbox.functionId, sandbox.functionVersion);
-        event(WorkerEventKind.STARTED, sandboxId, 0, 0, nowNs - sandbox.commandedNs);
+        sandbox.startNs = nowNs - sandbox.commandedNs;
+        event(WorkerEventKind.STARTED, sandboxId, 0, 0, sandbox.startNs);
     }
 
     void startFailed(final long nowNs, final long sandboxId) {

@@ -377,7 +377,7 @@ public final class WorkerProtocol implements SandboxListener {
 
     /** Starts a graceful stop, which ends with a call of {@link WorkerOutput#halt}. Idempotent. */
     public void drain(final long nowNs) {
-        drain.begin(nowNs, HaltReason.STOPPED);
+        drain.stop(nowNs);
     }
 
     /**

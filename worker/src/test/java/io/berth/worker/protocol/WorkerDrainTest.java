@@ -147,4 +147,48 @@ class WorkerDrainTest {
         }
         assertTrue(worker.protocol.isDraining());
     }
+
+    @Test
+    void shouldServeUntilTheSandboxesWithTrafficShouldHaveReplacements() {
+        final WorkerFixture worker = stoppedWithTraffic(4);
+        assertEquals(WorkerEventKind.LEAVING, worker.lastEvent().kind());
+        assertEquals(1, worker.lastEvent().sandboxId());
+
+        for (int token = 20; token < 25; token++) {
+            assertFalse(worker.protocol.isDraining());
+            worker.run(1, token);
+            worker.ended(1, token);
+            worker.after(110);
+        }
+
+        assertTrue(worker.protocol.isDraining());
+    }
+
+    @Test
+    void shouldNotWaitForReplacementsOnceTheTrafficHasEnded() {
+        final WorkerFixture worker = stoppedWithTraffic(4);
+
+        worker.after(260);
+
+        assertTrue(worker.protocol.isDraining());
+    }
+
+    @Test
+    void shouldRequestNoReplacementsFromAnOlderCluster() {
+        assertEquals(WorkerEventKind.DRAINING, stoppedWithTraffic(3).lastEvent().kind());
+    }
+
+    private static WorkerFixture stoppedWithTraffic(final int featureLevel) {
+        final WorkerFixture worker = WorkerFixture.registered().sandbox(2).sandbox(1);
+        for (int token = 10; token < 12; token++) {
+            worker.run(1, token);
+            worker.ended(1, token);
+        }
+        worker.after(1);
+        worker.peers.featureLevel = featureLevel;
+        worker.ackAll();
+        worker.protocol.drain(worker.nowNs);
+        worker.after(1);
+        return worker;
+    }
 }

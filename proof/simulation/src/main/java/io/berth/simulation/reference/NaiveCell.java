@@ -438,6 +438,8 @@ final class NaiveCell extends NaiveSweeps {
                 }
                 remove(box);
             }
+        } else if (kind == WorkerEventKind.LEAVING) {
+            leaving.add(box);
         } else if (kind == WorkerEventKind.STOPPED) {
             box.heldSlots().forEach(this::returnHolder);
             toServe.clear(); // no call has priority when the sandbox is gone

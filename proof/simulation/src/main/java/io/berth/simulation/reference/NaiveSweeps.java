@@ -8,6 +8,7 @@ import io.berth.simulation.reference.NaiveRecords.Slot;
 import io.berth.simulation.reference.NaiveRecords.Sweep;
 import io.berth.simulation.reference.NaiveRecords.Worker;
 import io.berth.simulation.view.LiveSandbox;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,6 +18,9 @@ import java.util.List;
 abstract class NaiveSweeps extends NaiveFleet {
     /** Whether a dead worker's sweep may run partly before and partly after the command. */
     boolean hasBuriedMany;
+
+    /** The sandboxes for which this entry requests a replacement. */
+    final List<Box> leaving = new ArrayList<>();
 
     /** Advances all pending sweeps. Runs before and after the command of each entry. */
     void sweep() {

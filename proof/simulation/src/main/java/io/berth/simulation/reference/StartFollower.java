@@ -77,6 +77,35 @@ final class StartFollower {
                 "a sandbox starts while other starts occupy the CPUs",
                 start);
         check(function.backoffUntilNs <= cell.nowNs, "a sandbox starts during the back-off", start);
+        if (takeReplacement(function, worker)) {
+            gate.look();
+            payStart(function, start, true);
+        } else {
+            followUnrequested(function, worker, start, isForArrival);
+        }
+        cell.start(
+                new Box(
+                        start.number("sandboxId"),
+                        function,
+                        worker,
+                        start.number("commandNumber"),
+                        cell.nowNs));
+    }
+
+    /** Returns whether another worker asked for this start, and counts that request as served. */
+    private boolean takeReplacement(final Function function, final Worker worker) {
+        return cell.leaving.stream()
+                .filter(box -> box.function == function && box.worker != worker)
+                .findFirst()
+                .map(cell.leaving::remove)
+                .orElse(false);
+    }
+
+    private void followUnrequested(
+            final Function function,
+            final Worker worker,
+            final Call start,
+            final boolean isForArrival) {
         checkNotAvoided(worker, function, start);
         final String noMove = moves.objection(function, worker);
         checkCause(function, worker, noMove, isForArrival);
@@ -88,13 +117,6 @@ final class StartFollower {
         }
         gate.look();
         payStart(function, start, noMove == null);
-        cell.start(
-                new Box(
-                        start.number("sandboxId"),
-                        function,
-                        worker,
-                        start.number("commandNumber"),
-                        cell.nowNs));
     }
 
     /** Checks that a start that is not provisioned or prewarmed serves a queued call or a move. */

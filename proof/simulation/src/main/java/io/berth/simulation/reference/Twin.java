@@ -57,6 +57,7 @@ public final class Twin {
             cell.after = after;
             cell.said = said;
             cell.hasBuriedMany = false;
+            cell.leaving.clear();
             reconciler.begin();
             admission.begin(before, after);
             reader.read(entry, said);

@@ -19,8 +19,8 @@ final class LoadMutants {
                             "reports load below level 3",
                             "55",
                             "PulseSender",
-                            "&& ack.featureLevel() >= LOAD_LEVEL;",
-                            "|| true;",
+                            "registration.featureLevel >= LOAD_LEVEL;",
+                            "true;",
                             "or at feature level 2",
                             judged("a level that is raised")),
                     ofWorker(
