@@ -74,6 +74,11 @@ public final class DemandBoard implements DemandView {
             this.tenant = tenant;
         }
 
+        /** One client's evidence is enough, since the first calls of a new client are slow. */
+        boolean gainsLittle(final CallCost ofCall) {
+            return sum(client -> SlotRule.gainsLittle(client, ofCall) ? 1 : 0) > 0;
+        }
+
         double sum(final ToDoubleFunction<ClientDemand> value) {
             double sum = 0;
             for (final ClientDemand client : clients) {
@@ -172,8 +177,13 @@ public final class DemandBoard implements DemandView {
                 isSynthetic || cpu.hasIdle() && SlotRule.mostlyWaits(client, cost)
                         ? wanted
                         : nextStep(function, entry, client, cost, cores);
-        client.advised =
-                Math.max(1, Math.round(client.wanted * Math.min(1, Math.min(cap, step) / wanted)));
+        final double total = Math.min(cap, step);
+        client.advised = Math.round(client.wanted * Math.min(1, total / wanted));
+        if (entry.clients.size() > 1 && entry.gainsLittle(cost)) {
+            client.advised =
+                    Math.min(client.advised, slotsLeft(function, entry, client, Math.round(total)));
+        }
+        client.advised = Math.max(1, client.advised);
         if (SlotRule.isBlocked(client, cost, cpu.load())) {
             client.advised = Math.max(client.advised, 2 * client.running);
         }
@@ -184,13 +194,36 @@ public final class DemandBoard implements DemandView {
         entry.cappedBy = obstacle(function, cap < wanted);
     }
 
+    /**
+     * Returns what the other clients leave of the function's slots, but at least an equal share,
+     * which recalls give. Clients keep their bookings when their shares shift, so more would start
+     * sandboxes.
+     */
+    private long slotsLeft(
+            final int function, final Entry entry, final ClientDemand client, final long total) {
+        final double ofOthers =
+                entry.sum(
+                        other ->
+                                other == client
+                                        ? 0
+                                        : Math.max(other.advised, bookings(function, other)));
+        return Math.max(total - (long) ofOthers, total / entry.clients.size());
+    }
+
+    private int bookings(final int function, final ClientDemand client) {
+        final long peer = state.peers.get(client.sessionId);
+        return peer == NONE || (peer & 1) == PlacementState.WORKER
+                ? 0
+                : state.openBookings.share((int) (peer >> 1), function);
+    }
+
     private double nextStep(
             final int function,
             final Entry entry,
             final ClientDemand client,
             final CallCost cost,
             final double cores) {
-        final boolean gainsLittle = SlotRule.gainsLittle(client, cost);
+        final boolean gainsLittle = entry.gainsLittle(cost);
         final int starting = functions.get(function, FunctionTable.KEPT_STARTING);
         if (starting > 0 || !entry.hadBacklog) {
             entry.backlogSinceNs = state.nowNs();

@@ -49,6 +49,9 @@ final class DemandScenarios {
                                     DemandScenarios::briefCalls),
                             Map.entry("a drain with a handover", DemandScenarios::drain),
                             Map.entry(
+                                    "bursts that alternate between two clients",
+                                    DemandScenarios::alternatingBursts),
+                            Map.entry(
                                     "a handover with a long timeout", DemandScenarios::longTimeout),
                             Map.entry(
                                     "a busy worker that is stopped",
@@ -127,6 +130,23 @@ final class DemandScenarios {
         scene.pass(200 * MS);
         scene.expectAllRan();
         expect(scene.sandboxes() <= 4, "a backlog starts " + scene.sandboxes() + " sandboxes");
+    }
+
+    private void alternatingBursts() {
+        begin(4_000);
+        scene.computes(FUNCTION, 4 * MS / 5);
+        scene.keepBusy(0, FUNCTION, 2, 0);
+        scene.keepBusy(1, FUNCTION, 2, SECOND);
+        final long before = scene.sandboxes();
+        for (int burst = 0; burst < 6; burst++) {
+            scene.keepBusy(burst % 2, FUNCTION, 40, 200 * MS);
+            scene.stopCalling();
+            scene.pass(150 * MS);
+        }
+        expect(
+                scene.sandboxes() <= before + 1,
+                "a backlog starts " + (scene.sandboxes() - before) + " sandboxes");
+        scene.expectAllRan();
     }
 
     private void waiting() {

@@ -19,6 +19,14 @@ final class DemandMutants {
                             "a backlog starts",
                             judged("a backlog of a computing function")),
                     ofHeart(
+                            "advises the slots that another client holds",
+                            "62",
+                            "../demand/DemandBoard",
+                            "entry.clients.size() > 1",
+                            "false",
+                            "a backlog starts",
+                            judged("bursts that alternate between two clients")),
+                    ofHeart(
                             "sizes only functions with bookings",
                             "62",
                             "../demand/DemandBoard",
