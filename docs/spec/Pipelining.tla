@@ -1,6 +1,6 @@
 ----------------------------- MODULE Pipelining -----------------------------
 (* Rule 65 within one booking of Bookings.tla: while the client awaits the      *)
-(* result of one run, the head, it may send the next, the follower, which waits *)
+(* result of one run, the head, it may send the next, the successor, which waits *)
 (* at the worker. All messages may be lost, repeated, delayed and reordered.    *)
 (* A run is named by its number. A call that never began gets a new number, so  *)
 (* NeverIsTrue and AtMostOnce together mean that a call begins at most once.    *)
@@ -9,9 +9,9 @@ EXTENDS Naturals
 CONSTANTS MaxRun,
           \* mutants: each TRUE leaves out one rule
           ReturnForNow,     \* a late copy of a returned run may begin
-          BeginAfterGap,    \* a follower may begin although its head has not
-          FollowerAcksHead, \* a follower's start discards the result of its head
-          CancelAtOnce      \* the client cancels a head that has a follower
+          BeginAfterGap,    \* a successor may begin although its head has not
+          SuccessorAcksHead, \* a successor's start discards the result of its head
+          CancelAtOnce      \* the client cancels a head that has a successor
 
 VARIABLES
   \* worker
@@ -24,22 +24,22 @@ VARIABLES
   cancel,    \* the run for which Cancel was sent, or 0
   \* client
   sent,      \* the highest number used
-  head, follower,
+  head, successor,
   \* observation
   begins, never, killed
 
 worker == <<last, closed, running, over, kept>>
-client == <<sent, head, follower, plain, pipelined, cancel, never>>
+client == <<sent, head, successor, plain, pipelined, cancel, never>>
 vars   == <<worker, client, returns, begins, killed>>
 
 Init ==
   /\ last = 0 /\ closed = 0 /\ running = FALSE /\ over = FALSE /\ kept = {}
   /\ plain = {} /\ pipelined = {} /\ returns = {} /\ cancel = 0
-  /\ sent = 0 /\ head = 0 /\ follower = 0
+  /\ sent = 0 /\ head = 0 /\ successor = 0
   /\ begins = [n \in 1..MaxRun |-> 0] /\ never = {} /\ killed = {}
 
 --------------------------------------------------------------------------------
-(* Worker. A waiting follower is a message that it has not acted on yet. *)
+(* Worker. A waiting successor is a message that it has not acted on yet. *)
 
 Begin(n, stillKept) ==
   /\ n > last /\ n > closed /\ ~running /\ ~over
@@ -49,11 +49,11 @@ Begin(n, stillKept) ==
 
 BeginPlain(n) == n \in plain /\ Begin(n, {})
 
-BeginFollower(n) ==
+BeginSuccessor(n) ==
   /\ n \in pipelined /\ (n = last + 1 \/ BeginAfterGap)
-  /\ Begin(n, IF FollowerAcksHead THEN {} ELSE kept \cap {n - 1})
+  /\ Begin(n, IF SuccessorAcksHead THEN {} ELSE kept \cap {n - 1})
 
-\* a follower may be returned for any reason, and closes the numbers before it too
+\* a successor may be returned for any reason, and closes the numbers before it too
 Return(n) ==
   /\ n > last /\ (n \in pipelined \/ (n \in plain /\ n <= closed))
   /\ returns' = returns \cup {n}
@@ -80,37 +80,37 @@ MaySend == sent < MaxRun /\ cancel = 0 /\ sent' = sent + 1
 
 SendHead ==
   /\ head = 0 /\ MaySend /\ head' = sent' /\ plain' = plain \cup {sent'}
-  /\ UNCHANGED <<follower, pipelined, cancel, never>>
+  /\ UNCHANGED <<successor, pipelined, cancel, never>>
 
-SendFollower ==
-  /\ head # 0 /\ head = sent /\ MaySend /\ follower' = sent' /\ pipelined' = pipelined \cup {sent'}
+SendSuccessor ==
+  /\ head # 0 /\ head = sent /\ MaySend /\ successor' = sent' /\ pipelined' = pipelined \cup {sent'}
   /\ UNCHANGED <<head, plain, cancel, never>>
 
-\* the head has its result or has reached its deadline. Its follower is resent as a plain run
+\* the head has its result or has reached its deadline. Its successor is resent as a plain run
 Promote ==
-  /\ head # 0 /\ head' = follower /\ follower' = 0 /\ plain' = (plain \cup {follower}) \ {0}
+  /\ head # 0 /\ head' = successor /\ successor' = 0 /\ plain' = (plain \cup {successor}) \ {0}
   /\ UNCHANGED <<sent, pipelined, cancel, never>>
 
 NeverBegins(n) == n # 0 /\ (n \in returns \/ (over /\ n > last))
 
 HeadAgain ==
-  /\ NeverBegins(head) /\ never' = (never \cup {head, follower}) \ {0} /\ head' = 0 /\ follower' = 0
+  /\ NeverBegins(head) /\ never' = (never \cup {head, successor}) \ {0} /\ head' = 0 /\ successor' = 0
   /\ UNCHANGED <<sent, plain, pipelined, cancel>>
 
-\* the follower comes back, or reaches its deadline
-FollowerLeaves ==
-  /\ follower # 0 /\ follower' = 0
-  /\ never' = IF NeverBegins(follower) THEN never \cup {follower} ELSE never
+\* the successor comes back, or reaches its deadline
+SuccessorLeaves ==
+  /\ successor # 0 /\ successor' = 0
+  /\ never' = IF NeverBegins(successor) THEN never \cup {successor} ELSE never
   /\ UNCHANGED <<sent, head, plain, pipelined, cancel>>
 
 Cancel ==
-  /\ head # 0 /\ cancel = 0 /\ (follower = 0 \/ CancelAtOnce) /\ cancel' = head
-  /\ UNCHANGED <<sent, head, follower, plain, pipelined, never>>
+  /\ head # 0 /\ cancel = 0 /\ (successor = 0 \/ CancelAtOnce) /\ cancel' = head
+  /\ UNCHANGED <<sent, head, successor, plain, pipelined, never>>
 
 Next ==
-  \/ \E n \in 1..MaxRun : BeginPlain(n) \/ BeginFollower(n) \/ Return(n)
+  \/ \E n \in 1..MaxRun : BeginPlain(n) \/ BeginSuccessor(n) \/ Return(n)
   \/ RunEnds \/ BookingEnds \/ Cancelled
-  \/ /\ SendHead \/ SendFollower \/ Promote \/ HeadAgain \/ FollowerLeaves \/ Cancel
+  \/ /\ SendHead \/ SendSuccessor \/ Promote \/ HeadAgain \/ SuccessorLeaves \/ Cancel
      /\ UNCHANGED <<worker, returns, begins, killed>>
 
 Spec == Init /\ [][Next]_vars
@@ -118,7 +118,7 @@ Spec == Init /\ [][Next]_vars
 --------------------------------------------------------------------------------
 (* Promises *)
 
-Awaited == {head, follower} \ {0}
+Awaited == {head, successor} \ {0}
 
 AtMostOnce == \A n \in 1..MaxRun : begins[n] <= 1
 

@@ -81,7 +81,7 @@ final class BookedRuns {
 
     /** Reuses or releases a booking whose run has finished. The caller is notified afterwards. */
     void onResult(final long nowNs, final RequestSlot slot, final long runNs) {
-        if (slot.follower != null) {
+        if (slot.successor != null) {
             core.pipelines.promote(nowNs, slot, runNs);
             if (!keepsAnotherWaiting(nowNs, slot.line) && !slot.line.window.hasSurplus(nowNs)) {
                 core.pipelines.fill(nowNs, slot, runNs);
@@ -245,11 +245,11 @@ final class BookedRuns {
             core.counters.ignored++;
             return;
         }
-        slot.line.noFollowerBeforeNs = nowNs + Pipelines.PAUSE_NS;
+        slot.line.noSuccessorBeforeNs = nowNs + Pipelines.PAUSE_NS;
         core.pipelines.takeBack(slot);
         final Call call = slot.call;
         if (message.sequence() > slot.placement.sequence || call.cancelRequested) {
-            // A Cancel may have waited for the follower. The end of the booking tells its outcome.
+            // A Cancel may have waited for the successor. The end of the booking tells its outcome.
             sender.poll(nowNs, slot);
         } else {
             putBack(nowNs, slot.line, call);

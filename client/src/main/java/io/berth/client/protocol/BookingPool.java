@@ -108,7 +108,7 @@ final class BookingPool {
         long reportIntervalNs = DemandReports.SHORTEST_INTERVAL_NS;
         final Overload overload = new Overload();
         boolean awaitsTrim;
-        long noFollowerBeforeNs = Long.MIN_VALUE;
+        long noSuccessorBeforeNs = Long.MIN_VALUE;
 
         /** The CPU that one call needs, in millicores, as last reported. */
         int cpuShare;

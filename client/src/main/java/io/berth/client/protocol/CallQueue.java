@@ -37,7 +37,7 @@ final class CallQueue {
 
     /** Opens requests for waiting calls while there are free slots. */
     int startQueued(final long nowNs) {
-        settleFollowers(nowNs);
+        settleSuccessors(nowNs);
         int started = 0;
         while (core.session.isReady()) {
             final Call call = core.calls.first();
@@ -69,7 +69,7 @@ final class CallQueue {
     }
 
     /** Queues or finishes the calls that have ceased to follow a run. */
-    private void settleFollowers(final long nowNs) {
+    private void settleSuccessors(final long nowNs) {
         while (!core.pipelines.neverBegun.isEmpty()) {
             final Call call = core.pipelines.neverBegun.remove();
             if (call.cancelRequested) {
@@ -87,7 +87,7 @@ final class CallQueue {
     void endAll(final long nowNs) {
         for (int i = 0; i < core.slots.granted(); i++) {
             final RequestSlot slot = core.slots.at(i);
-            if (slot.follower != null) {
+            if (slot.successor != null) {
                 core.pipelines.detach(slot);
             }
         }
@@ -134,7 +134,7 @@ final class CallQueue {
         final RequestSlot slot = call.state == Call.State.IN_SLOT ? call.slot : null;
         final boolean mayRun = slot != null && slot.payloadLeft;
         if (slot != null) {
-            if (slot.follower != null) {
+            if (slot.successor != null) {
                 core.pipelines.promote(nowNs, slot, 0);
             } else if (slot.loggedEnd != null) {
                 sender.free(slot, true);
@@ -187,16 +187,16 @@ final class CallQueue {
             final Call call = slot.isSpare() ? null : slot.call;
             final boolean left = slot.booked ? slot.payloadLeft : slot.invokeLeft;
             final boolean mayRun = slot.payloadLeft;
-            final Call follower = slot.follower == null ? null : core.pipelines.detach(slot);
-            final long followerId = follower == null ? 0 : follower.callId;
+            final Call successor = slot.successor == null ? null : core.pipelines.detach(slot);
+            final long successorId = successor == null ? 0 : successor.callId;
             sender.forget(slot);
             slot.reset();
             if (call != null) {
                 onClientIdLost(nowNs, call, left, mayRun);
             }
             // The callback of the first call may have closed the client.
-            if (core.calls.find(followerId) != null) {
-                onClientIdLost(nowNs, follower, true, true);
+            if (core.calls.find(successorId) != null) {
+                onClientIdLost(nowNs, successor, true, true);
             }
         }
         core.slots.reset();
@@ -222,8 +222,8 @@ final class CallQueue {
         for (RequestSlot slot = core.slots.nextWatched(0);
                 slot != null;
                 slot = core.slots.nextWatched(slot.index + 1)) {
-            if (slot.follower != null) {
-                pollFollower(nowNs, slot);
+            if (slot.successor != null) {
+                pollSuccessor(nowNs, slot);
             }
             final Call call = slot.call;
             if (slot.loggedEnd != null
@@ -243,8 +243,8 @@ final class CallQueue {
         }
     }
 
-    private void pollFollower(final long nowNs, final RequestSlot slot) {
-        final Call call = slot.follower;
+    private void pollSuccessor(final long nowNs, final RequestSlot slot) {
+        final Call call = slot.successor;
         if (nowNs < call.deadlineAtNs) {
             core.alarm.at(call.deadlineAtNs);
         } else {

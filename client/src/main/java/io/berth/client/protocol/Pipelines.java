@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 /**
  * Under a backlog of brief calls, sends a booking's next run before the result of its current one,
  * so that the slot does not idle for a round trip (rule 65). The slot's call is then the head, and
- * the next one is its follower.
+ * the next one is its successor.
  */
 final class Pipelines {
     /** Beside a longer run, a round trip does not matter. */
@@ -19,7 +19,8 @@ final class Pipelines {
     static final long DEADLINE_MARGIN_NS = 500_000_000L;
 
     /**
-     * A returned run shows that the function has slow calls, so it gets no followers for this long.
+     * A returned run shows that the function has slow calls, so it gets no successors for this
+     * long.
      */
     static final long PAUSE_NS = 250_000_000L;
 
@@ -28,7 +29,7 @@ final class Pipelines {
     private final ClientCore core;
 
     /**
-     * Former followers. They are handled later, since their callbacks must see consistent slots.
+     * Former successors. They are handled later, since their callbacks must see consistent slots.
      */
     final ArrayDeque<Call> neverBegun = new ArrayDeque<>();
 
@@ -41,7 +42,7 @@ final class Pipelines {
     /** Sends the first waiting call behind the slot's run, if the previous run was brief. */
     void fill(final long nowNs, final RequestSlot slot, final long previousRunNs) {
         final Line line = slot.line;
-        if (previousRunNs > BRIEF_NS || !hasBacklog(nowNs, line) || !takesFollower(nowNs, slot)) {
+        if (previousRunNs > BRIEF_NS || !hasBacklog(nowNs, line) || !takesSuccessor(nowNs, slot)) {
             return;
         }
         final Call call = line.next(nowNs);
@@ -52,8 +53,8 @@ final class Pipelines {
         line.coverOf(call).pipelined++;
         core.calls.move(call, Call.State.PIPELINED);
         core.counters.pipelined++;
-        slot.follower = call;
-        slot.followerSentNs = nowNs;
+        slot.successor = call;
+        slot.successorSentNs = nowNs;
         call.slot = slot;
         call.outcome.attempts++;
         call.outcome.onPlaced(nowNs, slot);
@@ -69,12 +70,12 @@ final class Pipelines {
     private boolean hasBacklog(final long nowNs, final Line line) {
         return line.hasHeld()
                 && line.backlog() >= line.window.running()
-                && nowNs >= line.noFollowerBeforeNs
+                && nowNs >= line.noSuccessorBeforeNs
                 && line.window.hasAdvice(nowNs)
                 && core.settings.pipelining();
     }
 
-    private boolean takesFollower(final long nowNs, final RequestSlot slot) {
+    private boolean takesSuccessor(final long nowNs, final RequestSlot slot) {
         return slot.phase() == Phase.RUN_SENT
                 && slot.payloadLeft
                 && slot.loggedEnd == null
@@ -92,9 +93,9 @@ final class Pipelines {
                 && (call.request.mayWait() || call.line.aboveLimit(nowNs) <= 0);
     }
 
-    /** Sends or resends a follower, and returns whether the transport accepted it. */
+    /** Sends or resends a successor, and returns whether the transport accepted it. */
     boolean send(final RequestSlot slot) {
-        final Call call = slot.follower;
+        final Call call = slot.successor;
         final Placement placement = slot.placement;
         placement.sequence++;
         placement.isPipelined = true;
@@ -108,7 +109,7 @@ final class Pipelines {
         return isSent;
     }
 
-    /** Makes the follower the slot's call. It began when the head's run of this duration ended. */
+    /** Makes the successor the slot's call. It began when the head's run of this duration ended. */
     void promote(final long nowNs, final RequestSlot slot, final long headRunNs) {
         final Call call = detach(slot);
         core.calls.move(call, Call.State.IN_SLOT);
@@ -118,7 +119,8 @@ final class Pipelines {
         slot.placement.sequence++;
         slot.enter(Phase.RUN_SENT);
         slot.runsSent = 1;
-        slot.runSentNs = Math.max(slot.followerSentNs, Math.min(nowNs, slot.runSentNs + headRunNs));
+        slot.runSentNs =
+                Math.max(slot.successorSentNs, Math.min(nowNs, slot.runSentNs + headRunNs));
         slot.runDelayNs = core.settings.resendNs();
         slot.runAtNs = nowNs + slot.runDelayNs;
         slot.logAtNs = Alarm.NEVER;
@@ -135,27 +137,27 @@ final class Pipelines {
         core.alarm.at(slot.pending == 0 ? Math.min(slot.runAtNs, call.deadlineAtNs) : nowNs);
     }
 
-    /** Takes back the slot's follower, if it has one, because that run will never begin. */
+    /** Takes back the slot's successor, if it has one, because that run will never begin. */
     void takeBack(final RequestSlot slot) {
-        if (slot.follower != null) {
+        if (slot.successor != null) {
             neverBegun.add(detach(slot));
         }
     }
 
     /**
-     * Gives up the slot's follower, if it has one, because its outcome cannot be learnt any more.
+     * Gives up the slot's successor, if it has one, because its outcome cannot be learnt any more.
      */
     void lose(final RequestSlot slot) {
-        if (slot.follower != null) {
+        if (slot.successor != null) {
             lost.add(detach(slot));
         }
     }
 
-    /** Removes and returns the slot's follower, whose run number stays used. */
+    /** Removes and returns the slot's successor, whose run number stays used. */
     Call detach(final RequestSlot slot) {
-        final Call call = slot.follower;
+        final Call call = slot.successor;
         slot.line.coverOf(call).pipelined--;
-        slot.follower = null;
+        slot.successor = null;
         slot.skipsRun = true;
         call.slot = null;
         return call;

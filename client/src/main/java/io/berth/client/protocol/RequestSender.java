@@ -356,8 +356,8 @@ final class RequestSender {
             if ((slot.pending & RequestSlot.INVOKE) != 0) {
                 flushInvoke(nowNs, slot);
             }
-            // A Cancel names only the booking, so it could end the run of a follower.
-            if ((slot.pending & RequestSlot.CANCEL) != 0 && slot.follower == null) {
+            // A Cancel names only the booking, so it could end the run of a successor.
+            if ((slot.pending & RequestSlot.CANCEL) != 0 && slot.successor == null) {
                 flushCancel(nowNs, slot);
             }
             if ((slot.pending & RequestSlot.RELEASE) != 0) {
@@ -452,7 +452,7 @@ final class RequestSender {
         slot.payloadLeft |= !slot.call.request.isLarge();
         if (++slot.runsSent > 1) {
             core.counters.runsResent++;
-            if (slot.follower != null) {
+            if (slot.successor != null) {
                 core.pipelines.send(slot);
             }
             if (slot.logAtNs == Alarm.NEVER && slot.booked && slot.loggedEnd == null) {

@@ -133,14 +133,14 @@ final class RequestSlot {
     boolean booked;
 
     /** The call that was sent behind the booking's current run, or null. */
-    Call follower;
+    Call successor;
 
-    long followerSentNs;
+    long successorSentNs;
 
     /** The outcome of the last run, once the cluster has reported the end of the booking. */
     InvocationState bookingEnd;
 
-    /** The next run number belongs to a former follower. */
+    /** The next run number belongs to a former successor. */
     boolean skipsRun;
 
     long idleSinceNs;
@@ -191,14 +191,15 @@ final class RequestSlot {
         return call != null && call == nobody;
     }
 
-    /** Whether the slot's call or its follower was sent as this run of an open booking. */
+    /** Whether the slot's call or its successor was sent as this run of an open booking. */
     boolean awaitsBookedRun(final long token, final long run) {
         return booked
                 && call != null
                 && runsSent > 0
                 && loggedEnd == null
                 && token == placement.token
-                && (run == placement.sequence || follower != null && run == placement.sequence + 1);
+                && (run == placement.sequence
+                        || successor != null && run == placement.sequence + 1);
     }
 
     /** Detaches the call and keeps the booking for any other call until {@code untilNs}. */

@@ -529,7 +529,7 @@ final class ResponseHandler {
     private void finish(
             final long nowNs, final RequestSlot slot, final ClientEnd end, final EndReason reason) {
         final Call call = slot.call;
-        if (slot.follower != null && slot.loggedEnd != null) {
+        if (slot.successor != null && slot.loggedEnd != null) {
             core.pipelines.promote(nowNs, slot, 0);
         } else {
             sender.free(slot, true);

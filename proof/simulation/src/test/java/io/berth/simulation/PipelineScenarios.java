@@ -19,16 +19,26 @@ final class PipelineScenarios {
     static final Map<String, Consumer<PipelineScenarios>> ALL =
             new TreeMap<>(
                     Map.of(
-                            "a pipeline beside a worker of 0.3", PipelineScenarios::olderWorker,
-                            "a slow run in a pipeline", PipelineScenarios::slowRun,
-                            "a timeout in a pipeline", PipelineScenarios::timeout,
-                            "cancellations in a pipeline", PipelineScenarios::cancellations,
+                            "a pipeline beside a worker of 0.3",
+                            PipelineScenarios::olderWorker,
+                            "a slow run in a pipeline",
+                            PipelineScenarios::slowRun,
+                            "a timeout in a pipeline",
+                            PipelineScenarios::timeout,
+                            "cancellations in a pipeline",
+                            PipelineScenarios::cancellations,
                             "a pipeline on broken connections",
-                                    PipelineScenarios::brokenConnections,
-                            "a pipeline that is recalled", PipelineScenarios::recalls,
-                            "a pipeline whose worker dies", PipelineScenarios::workerDies,
-                            "a pipeline whose client closes", PipelineScenarios::clientCloses,
-                            "a pipeline with random faults", PipelineScenarios::randomFaults));
+                            PipelineScenarios::brokenConnections,
+                            "a pipeline that is recalled",
+                            PipelineScenarios::recalls,
+                            "a pipeline whose worker dies",
+                            PipelineScenarios::workerDies,
+                            "a pipeline whose client closes",
+                            PipelineScenarios::clientCloses,
+                            "a pipeline whose client outlasts its grace period",
+                            PipelineScenarios::clientExpires,
+                            "a pipeline with random faults",
+                            PipelineScenarios::randomFaults));
 
     private static final int SLOTS = 2;
     private static final int CALLERS = 16;
@@ -61,13 +71,13 @@ final class PipelineScenarios {
         scene.create(FUNCTION, SLOTS, 1_000);
         scene.computes(FUNCTION, BRIEF_NS);
         scene.keepBusy(0, FUNCTION, CALLERS, 200 * MS);
-        awaitFollowers();
+        awaitSuccessors();
         ALL.get(name).accept(this);
         scene.stopCalling();
         scene.scenario.finish();
     }
 
-    private void awaitFollowers() {
+    private void awaitSuccessors() {
         final long wanted = scene.count(LoadEvent.PIPELINED_RUNS) + 8;
         scene.expectWithin(
                 30 * SECOND,
@@ -118,7 +128,7 @@ final class PipelineScenarios {
     private void timeout() {
         redeploy(10 * MS);
         scene.pass(200 * MS);
-        awaitFollowers();
+        awaitSuccessors();
         scene.scenario.nextRunTakes(SECOND);
         scene.pass(200 * MS);
         scene.expectAllRan();
@@ -132,14 +142,14 @@ final class PipelineScenarios {
 
     private void cancellations() {
         for (int i = 0; i < 12; i++) {
-            awaitFollowers();
-            // A cancellation that is sent for a brief run then meets its longer follower.
+            awaitSuccessors();
+            // A cancellation that is sent for a brief run then meets its longer successor.
             scene.waits(FUNCTION, 40 * MS);
             client.cancel(openCalls().get(i % (2 * SLOTS)));
             scene.pass(50 * MS);
             scene.computes(FUNCTION, BRIEF_NS);
         }
-        awaitFollowers();
+        awaitSuccessors();
         scene.scenario.nextRunTakes(4 * SECOND);
         scene.pass(10 * MS);
         final SimulatedCall slow =
@@ -164,7 +174,7 @@ final class PipelineScenarios {
             scene.pass(i * MS / 7);
             breakConnection(i % 4 * MS);
             scene.pass(20 * MS);
-            awaitFollowers();
+            awaitSuccessors();
         }
         scene.expectAllRan();
     }
@@ -173,7 +183,7 @@ final class PipelineScenarios {
         for (int i = 0; i < 10; i++) {
             final SimulatedCall other = scene.call(1, FUNCTION);
             scene.expectWithin(200 * MS, () -> !other.isOpen(), "a pipeline ignores a recall");
-            awaitFollowers();
+            awaitSuccessors();
         }
         scene.expectAllRan();
     }
@@ -185,6 +195,20 @@ final class PipelineScenarios {
         final long unknown =
                 scene.calls.stream().filter(call -> call.end == ClientEnd.UNKNOWN).count();
         expect(unknown > SLOTS && unknown <= 2 * SLOTS, unknown + " outcomes are unknown");
+    }
+
+    private void clientExpires() {
+        final List<SimulatedCall> waiting = openCalls();
+        breakConnection(25 * SECOND);
+        client.stall(20 * SECOND);
+        scene.world.cluster.closeAllSessionsSoon();
+        scene.world.cluster.logAllCloses();
+        scene.stopCalling();
+        final long unknown = waiting.stream().filter(call -> call.end == ClientEnd.UNKNOWN).count();
+        expect(
+                unknown > SLOTS,
+                "too few outcomes are unknown: "
+                        + waiting.stream().map(call -> call.end + " " + call.reason).toList());
     }
 
     private void clientCloses() {
@@ -206,7 +230,7 @@ final class PipelineScenarios {
             scene.computes(FUNCTION, BRIEF_NS);
             scene.world.payloads.delayTo(client.name(), 0);
             scene.pass(30 * MS);
-            awaitFollowers();
+            awaitSuccessors();
         }
     }
 

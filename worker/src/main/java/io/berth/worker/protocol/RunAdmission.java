@@ -35,7 +35,7 @@ final class RunAdmission {
     private static final int REMEMBERED_REFUSALS = 1_024;
 
     final PayloadReceiver arrivals;
-    final Followers followers = new Followers(this);
+    final Successors successors = new Successors(this);
     private final Registration registration;
     private final PlacementVerifier verifier;
     private final EventSender events;
@@ -153,7 +153,7 @@ final class RunAdmission {
             return;
         }
         if (isPipelined && slot.isRunning()) {
-            followers.add(nowNs, replyTo, run, input, slot);
+            successors.add(nowNs, replyTo, run, input, slot);
             return;
         }
         final RefuseReason refusal = refusalFor(nowNs, run, slot);
@@ -176,7 +176,7 @@ final class RunAdmission {
                 && input.payloadLength() <= PayloadLimits.PIPELINED;
     }
 
-    /** Starts, refuses or returns a follower, unless a resent copy of it has started. */
+    /** Starts, refuses or returns a successor, unless a resent copy of it has started. */
     void onWaitOver(
             final long nowNs,
             final long replyTo,
@@ -456,7 +456,7 @@ final class RunAdmission {
     }
 
     int poll(final long nowNs) {
-        int work = followers.poll(nowNs) + arrivals.poll(nowNs);
+        int work = successors.poll(nowNs) + arrivals.poll(nowNs);
         for (int tries = Math.min(waitingCount, TRIES_PER_POLL); tries > 0; tries--) {
             final WaitingAnswer answer = waiting[waitingHead];
             final int tail = (waitingHead + waitingCount) % MAX_WAITING;

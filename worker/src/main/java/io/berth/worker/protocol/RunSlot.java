@@ -25,7 +25,7 @@ final class RunSlot extends Timed {
     Arrival arrival;
 
     /** It is created for the first pipelined run. */
-    Followers.Follower follower;
+    Successors.Successor successor;
 
     /** The highest token that has started a run, been refused or been revoked. */
     long lastToken;

@@ -427,7 +427,7 @@ public final class WorkerProtocol implements SandboxListener {
                         && !reports.isSending();
         final long restNs = admission.isTransferring() ? 0 : registration.untilPulseNs(nowNs);
         final long pollNs = quiet ? Math.max(QUIET_POLL_NS, restNs) : BUSY_POLL_NS;
-        final long waitNs = admission.followers.untilDueNs(nowNs, Math.min(mostNs, pollNs));
+        final long waitNs = admission.successors.untilDueNs(nowNs, Math.min(mostNs, pollNs));
         return supervisor.untilDueNs(nowNs, bookings.untilDueNs(nowNs, waitNs));
     }
 

@@ -11,15 +11,15 @@ final class PipelineMutants {
     private static final List<Mutant> ALL =
             List.of(
                     ofWorker(
-                            "keeps a follower behind a slow run",
+                            "keeps a successor behind a slow run",
                             "65",
-                            "Followers",
-                            "!slot.isRunning() || nowNs - follower.dueNs >= 0",
+                            "Successors",
+                            "!slot.isRunning() || nowNs - successor.dueNs >= 0",
                             "!slot.isRunning()",
                             "waits behind a slow run",
                             judged("a slow run in a pipeline")),
                     ofWorker(
-                            "lets a follower acknowledge its head",
+                            "lets a successor acknowledge its head",
                             "65",
                             "RunAdmission",
                             "isPipelined ? booking.lastRun : run.sequence()",
@@ -27,10 +27,10 @@ final class PipelineMutants {
                             "has not run",
                             judged("a pipeline on broken connections")),
                     ofClient(
-                            "cancels a head that has a follower",
+                            "cancels a head that has a successor",
                             "65",
                             "RequestSender",
-                            " && slot.follower == null",
+                            " && slot.successor == null",
                             "",
                             "hits another call",
                             judged("cancellations in a pipeline")),
@@ -43,7 +43,7 @@ final class PipelineMutants {
                             "reads only up to",
                             judged("a pipeline beside a worker of 0.3")),
                     ofClient(
-                            "gives up the follower of a refused run",
+                            "gives up the successor of a refused run",
                             "65",
                             "Pipelines",
                             "neverBegun.add(",
@@ -51,7 +51,7 @@ final class PipelineMutants {
                             "has not run",
                             judged("a pipeline that is recalled")),
                     ofClient(
-                            "sends the follower of a dead worker again",
+                            "sends the successor of a dead worker again",
                             "65",
                             "Pipelines",
                             "lost.add(",

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import org.agrona.collections.ArrayListUtil;
 
 /** The pipelined runs that wait for the current runs of their slots, one for each (rule 65). */
-final class Followers {
+final class Successors {
     /** A run that has waited this long is returned, so that another slot can serve its call. */
     static final long LONGEST_WAIT_NS = 20_000_000L;
 
@@ -14,14 +14,14 @@ final class Followers {
     private final RunInput input = new RunInput();
 
     /** A slot's reusable place for a waiting run. */
-    static final class Follower {
+    static final class Successor {
         private final RunCopy copy = new RunCopy();
         private boolean isWaiting;
         private long replyTo;
         private long dueNs;
     }
 
-    Followers(final RunAdmission admission) {
+    Successors(final RunAdmission admission) {
         this.admission = admission;
     }
 
@@ -31,15 +31,15 @@ final class Followers {
             final RunDecoder run,
             final RunInput of,
             final RunSlot slot) {
-        if (slot.follower == null) {
-            slot.follower = new Follower();
+        if (slot.successor == null) {
+            slot.successor = new Successor();
         }
-        final Follower follower = slot.follower;
-        follower.copy.set(of.open, run);
-        follower.replyTo = replyTo;
-        if (!follower.isWaiting) {
-            follower.isWaiting = true;
-            follower.dueNs = nowNs + LONGEST_WAIT_NS;
+        final Successor successor = slot.successor;
+        successor.copy.set(of.open, run);
+        successor.replyTo = replyTo;
+        if (!successor.isWaiting) {
+            successor.isWaiting = true;
+            successor.dueNs = nowNs + LONGEST_WAIT_NS;
             slots.add(slot);
         }
     }
@@ -47,7 +47,7 @@ final class Followers {
     long untilDueNs(final long nowNs, final long mostNs) {
         long waitNs = mostNs;
         for (int i = 0; i < slots.size(); i++) {
-            waitNs = Math.min(waitNs, Math.max(0, slots.get(i).follower.dueNs - nowNs));
+            waitNs = Math.min(waitNs, Math.max(0, slots.get(i).successor.dueNs - nowNs));
         }
         return waitNs;
     }
@@ -59,15 +59,15 @@ final class Followers {
         final int before = slots.size();
         for (int i = before - 1; i >= 0; i--) {
             final RunSlot slot = slots.get(i);
-            final Follower follower = slot.follower;
-            if (!slot.isRunning() || nowNs - follower.dueNs >= 0) {
+            final Successor successor = slot.successor;
+            if (!slot.isRunning() || nowNs - successor.dueNs >= 0) {
                 ArrayListUtil.fastUnorderedRemove(slots, i);
-                follower.isWaiting = false;
+                successor.isWaiting = false;
                 admission.onWaitOver(
                         nowNs,
-                        follower.replyTo,
-                        follower.copy.run,
-                        follower.copy.wrapIn(input),
+                        successor.replyTo,
+                        successor.copy.run,
+                        successor.copy.wrapIn(input),
                         slot);
             }
         }
