@@ -127,7 +127,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         warmUp =
                 CallWarmUp.start(
                         settings.warmUp(),
-                        () -> new FrontCallPath(settings.calls(), settings.accessKeys() != null),
+                        () ->
+                                new FrontCallPath(
+                                        settings.calls(),
+                                        settings.accessKeys() != null,
+                                        certificate),
                         cell.calls()::submittedCalls,
                         log);
     }

@@ -35,7 +35,11 @@ public final class ServerCertificate {
     private volatile String problem;
 
     private record Loaded(
-            List<String> texts, SslContext context, Instant expires, List<String> names) {}
+            List<String> texts, SslContext context, X509Certificate own, List<String> names) {
+        Instant expires() {
+            return own.getNotAfter().toInstant();
+        }
+    }
 
     /**
      * Loads the certificate, even if it has expired, since there is no other to serve.
@@ -55,13 +59,18 @@ public final class ServerCertificate {
         return current.context;
     }
 
+    /** Returns the server's own certificate, without its issuers. */
+    public X509Certificate own() {
+        return current.own;
+    }
+
     /** Returns the host names and wildcards that the certificate is valid for. */
     List<String> names() {
         return current.names;
     }
 
     public Instant expires() {
-        return current.expires;
+        return current.expires();
     }
 
     /** Returns whether the last {@link #refresh} found files that it could not use. */
@@ -76,8 +85,8 @@ public final class ServerCertificate {
             final boolean hasChanged = !texts.equals(current.texts);
             if (hasChanged) {
                 final Loaded next = load(texts);
-                if (next.expires.isBefore(clock.instant())) {
-                    throw bad(certificateFile, "expired at " + next.expires + ": renew it");
+                if (next.expires().isBefore(clock.instant())) {
+                    throw bad(certificateFile, "expired at " + next.expires() + ": renew it");
                 }
                 current = next;
             }
@@ -126,7 +135,7 @@ public final class ServerCertificate {
             return new Loaded(
                     texts,
                     SslContextBuilder.forServer(key, chain).sslProvider(SslProvider.JDK).build(),
-                    chain.get(0).getNotAfter().toInstant(),
+                    chain.get(0),
                     namesIn(chain.get(0)));
         } catch (final SSLException | IllegalArgumentException ex) {
             throw bad(

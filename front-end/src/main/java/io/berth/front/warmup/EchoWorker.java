@@ -29,8 +29,8 @@ final class EchoWorker {
     private static final int FRAGMENT_LIMIT = 4;
     private static final long RUN_NS = 100_000;
 
-    private final UnsafeBuffer out = new UnsafeBuffer(new byte[2_048]);
-    private final UnsafeBuffer inner = new UnsafeBuffer(new byte[1_024]);
+    private final UnsafeBuffer out = new UnsafeBuffer(new byte[8_192]);
+    private final UnsafeBuffer inner = new UnsafeBuffer(new byte[4_096]);
     private final CloseRunEncoder close = new CloseRunEncoder();
     private final UnsafeBuffer view = new UnsafeBuffer();
     private final UnsafeBuffer body = new UnsafeBuffer();

@@ -8,7 +8,10 @@ import io.berth.client.warmup.BlockingHttp;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.StandInLink;
 import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.front.access.ServerCertificate;
 import io.berth.front.access.WarmUpKey;
+import io.berth.front.gateway.Gateway;
+import io.berth.front.gateway.ServedSite;
 import io.berth.front.http.HttpLimits;
 import io.berth.front.http.HttpServer;
 import io.berth.front.http.Routes;
@@ -23,17 +26,25 @@ import io.berth.front.invoke.WorkerSizes;
 import io.berth.front.repeat.AttemptLookup;
 import io.berth.front.repeat.OnceInvoker;
 import io.berth.front.trace.Tracer;
+import io.berth.front.url.HttpCalls;
+import io.berth.routes.HttpRoute;
+import io.berth.routes.PayloadFormat;
+import io.berth.routes.Site;
 import io.berth.transport.EpollLoop;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
-/** Sends Invoke requests through an HTTP server and a client of their own, on loopback. */
+/**
+ * Sends Invoke and routed requests through an HTTP server and a client of their own, on loopback.
+ */
 public final class FrontCallPath implements CallWarmUp.CallPath {
     private static final String PATH = "/2015-03-31/functions/warm-up/invocations";
     private static final String BODY = "{\"text\":\"a\",\"list\":[1,true]}";
@@ -43,17 +54,36 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
     /** The number of concurrent calls in successive rounds. */
     private static final int[] CALLERS = {1, 2, 1, 6, 1, 3};
 
+    /** Routed requests begin after the calls that delay the process's readiness. */
+    private static final int FIRST_ROUTED_ROUND = 180;
+
+    private static final int ROUTED_CALLER = 2;
+    private static final String ROUTED_REQUEST =
+            "GET /items/1?a=b HTTP/1.1\r\nHost: " + StandInLink.HOST + "\r\nAccept: */*\r\n\r\n";
+
+    /**
+     * A handshake costs as much as dozens of calls, so TLS connections last this many times longer.
+     */
+    private static final int TLS_REUSE = 5;
+
     private final BlockingHttp[] callers = new BlockingHttp[6];
     private final BerthClient client;
     private final HttpServer server;
     private final String request;
+    private final OwnTls tls;
     private int port;
     private int rounds;
 
     /**
      * @param isSigned whether the front end's real requests are signed.
+     * @param certificate null without TLS.
      */
-    public FrontCallPath(final InvokeOptions options, final boolean isSigned) throws IOException {
+    public FrontCallPath(
+            final InvokeOptions options,
+            final boolean isSigned,
+            final ServerCertificate certificate)
+            throws IOException {
+        tls = certificate == null ? null : new OwnTls(certificate.own());
         final int workerPort = StandInLink.freePortPair();
         client =
                 BerthClient.connect(
@@ -63,16 +93,11 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
                                         (link, handler) ->
                                                 new GrantingBalancer(
                                                         link.aeron(), handler, workerPort)));
-        final Invoker invoker = chainTo(Invoker.of(client));
-        final Routes routes = new Routes();
-        new InvokeRoutes(
-                        invoker,
-                        new Streams(invoker, LIMITS.bodyBytes()),
+        final Routes routes =
+                routesTo(
+                        chainTo(Invoker.of(client)),
                         options.withDeadline(Duration.ofMillis(TIMEOUT_MS))
-                                .withBeginWithin(Duration.ofMillis(TIMEOUT_MS)),
-                        function -> true,
-                        Tracer.OFF)
-                .addTo(routes);
+                                .withBeginWithin(Duration.ofMillis(TIMEOUT_MS)));
         final WarmUpKey key = new WarmUpKey();
         server =
                 new HttpServer(
@@ -80,6 +105,10 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
                         isSigned ? key.authenticator() : new LoopbackAuthenticator(),
                         LIMITS,
                         line -> {});
+        if (certificate != null) {
+            final SslContext context = certificate.context();
+            server.requireTls(host -> context);
+        }
         server.forEachLoop(loop -> EpollLoop.offer(client.dutyCycle(), loop));
         request =
                 "POST %s HTTP/1.1\r\nHost: %s\r\n%sContent-Length: %s\r\n\r\n%s"
@@ -89,6 +118,26 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
                                 isSigned ? key.sign(StandInLink.HOST, PATH, BODY) : "",
                                 BODY.length(),
                                 BODY);
+    }
+
+    private static Routes routesTo(final Invoker invoker, final InvokeOptions options) {
+        final Routes routes = new Routes();
+        final Streams streams = new Streams(invoker, LIMITS.bodyBytes());
+        new InvokeRoutes(invoker, streams, options, function -> true, Tracer.OFF).addTo(routes);
+        final Gateway gateway =
+                new Gateway(
+                        new HttpCalls(
+                                invoker, streams, options, (call, result, text) -> {}, Tracer.OFF),
+                        System::nanoTime);
+        final HttpRoute route = new HttpRoute("GET", "/items/{id}", "warm-up", PayloadFormat.V2);
+        final ServedSite site =
+                new ServedSite(
+                        LoopbackAuthenticator.TENANT,
+                        new Site("warm-up", "", List.of(), Site.Stage.DEFAULT, List.of(route)));
+        routes.add("GET", route.path(), routed -> gateway.serve(routed, site))
+                .open()
+                .runsFunction();
+        return routes;
     }
 
     /** Returns the invokers that a real call passes, without their links to the cluster. */
@@ -123,13 +172,14 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
             if (callers[i] == null) {
                 callers[i] = connect();
             }
-            callers[i].send(request);
+            callers[i].send(
+                    i == ROUTED_CALLER && rounds > FIRST_ROUTED_ROUND ? ROUTED_REQUEST : request);
         }
         for (int i = 0; i < calls; i++) {
             callers[i].receive();
         }
         // Real callers open connections just when calls are slow, so that code must be fast too.
-        if (calls > 2) {
+        if (calls > 2 && (tls == null || rounds % TLS_REUSE == 0)) {
             callers[calls - 1].close();
             callers[calls - 1] = null;
         }
@@ -140,7 +190,7 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
         final Socket socket = new Socket(Proxy.NO_PROXY);
         socket.setSoTimeout(TIMEOUT_MS);
         socket.connect(new InetSocketAddress(StandInLink.HOST, port), TIMEOUT_MS);
-        return new BlockingHttp(socket);
+        return new BlockingHttp(tls == null ? socket : tls.secure(socket));
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.host.Hosts;
 import io.berth.front.trace.TraceSettings;
+import io.berth.front.warmup.FrontCallPath;
 import io.berth.metrics.MetricsServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -364,5 +365,20 @@ class TlsTest {
                                                 Clock.systemUTC()))
                         .getMessage();
         assertTrue(message.contains(cause), message);
+    }
+
+    @Test
+    void shouldWarmUpWithItsOwnCertificate() throws IOException {
+        final ServerCertificate own =
+                new ServerCertificate(
+                        made.resolve("rsa.crt"), made.resolve("rsa.key"), Clock.systemUTC());
+        try (FrontCallPath path = new FrontCallPath(InvokeOptions.defaults(), true, own)) {
+            int calls = 0;
+            for (int round = 0; round < 30; round++) {
+                calls += path.callFor(0);
+            }
+
+            assertEquals(70, calls);
+        }
     }
 }

@@ -13,13 +13,13 @@ class FrontCallPathTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeCallsUnderSuccessiveBookings(final boolean isSigned) throws IOException {
-        try (FrontCallPath path = new FrontCallPath(InvokeOptions.defaults(), isSigned)) {
+        try (FrontCallPath path = new FrontCallPath(InvokeOptions.defaults(), isSigned, null)) {
             int calls = 0;
-            for (int round = 0; round < 120; round++) {
+            for (int round = 0; round < 240; round++) {
                 calls += path.callFor(0);
             }
 
-            assertEquals(280, calls);
+            assertEquals(560, calls);
         }
     }
 }
