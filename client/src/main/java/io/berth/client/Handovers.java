@@ -108,7 +108,7 @@ public final class Handovers {
             return 0;
         }
         if (!function.bookings().allowed()) {
-            return Math.min(function.idle() + function.busy(), 2 * function.busy() + 1);
+            return Math.min(function.idle() + function.busy(), 2 * function.busy() + 4);
         }
         return Math.min(
                 Math.min(function.busy(), function.bookings().held()),
@@ -163,11 +163,13 @@ public final class Handovers {
     private Target recount(final Target target) {
         final FunctionInfo function =
                 session.ask(admin -> admin.describeFunction(target.tenant, target.name));
-        // The workers have not yet reported which of the new bookings are running.
+        // After the handover, calls hold their slots for longer than these bookings show.
         return new Target(
                 target.tenant,
                 target.name,
-                function == null || function.bookings().held() == 0 ? 0 : function.busy());
+                function == null || function.bookings().held() == 0
+                        ? 0
+                        : Math.max(target.sandboxes, function.busy()));
     }
 
     private void prepare(final List<Target> targets) {

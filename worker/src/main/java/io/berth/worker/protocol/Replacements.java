@@ -11,7 +11,10 @@ final class Replacements {
     private static final int FEATURE_LEVEL = 4;
     private static final long LONGEST_WAIT_NS = 5_000_000_000L;
 
-    /** A sandbox has traffic if a run began within this time, or within the time of its start. */
+    /**
+     * A sandbox has traffic if it runs a call, or began one within this time, or within the time of
+     * its start.
+     */
     private static final long RECENT_NS = 250_000_000L;
 
     /** Requests are spread over rounds, so that the starts do not take all CPU from the calls. */
@@ -71,7 +74,8 @@ final class Replacements {
     private static boolean hasTraffic(final Sandbox sandbox, final long nowNs) {
         return sandbox.takesRuns()
                 && sandbox.runsBegun > 1
-                && nowNs - sandbox.lastBegunNs < Math.max(RECENT_NS, sandbox.startNs);
+                && (sandbox.running > 0
+                        || nowNs - sandbox.lastBegunNs < Math.max(RECENT_NS, sandbox.startNs));
     }
 
     private void request(final Sandbox sandbox, final long nowNs) {

@@ -191,4 +191,14 @@ class WorkerDrainTest {
         worker.after(1);
         return worker;
     }
+
+    @Test
+    void shouldWaitForReplacementsDuringALongerCall() {
+        final WorkerFixture worker = stoppedWithTraffic(4);
+        worker.run(1, 20);
+
+        worker.after(400);
+
+        assertFalse(worker.protocol.isDraining());
+    }
 }
