@@ -75,6 +75,13 @@ class SimulationTest {
         assertTrue(new Simulation(settings).run().entries() >= settings.entries(), what);
     }
 
+    @Tag("long")
+    @Test
+    void shouldFollowARevokeThatIsRetransmittedInItsOwnEntry() {
+        final SimulationSettings settings = SimulationSettings.withSeed(2_605);
+        assertTrue(new Simulation(settings).run().entries() >= settings.entries());
+    }
+
     @Test
     void shouldRunEveryCallWhenNothingFailsAndNothingIsScarce() {
         final Scenario scenario = Scenario.with(4, 20 * VirtualTime.MS);

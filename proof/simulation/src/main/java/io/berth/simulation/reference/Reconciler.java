@@ -187,7 +187,7 @@ final class Reconciler {
                     } else if (message.name().equals("stopSandbox")) {
                         // A stop that was due just before a welcome appears as a retransmission.
                         cell.perhaps.add(workerText(message, "stop ", "sandboxId"));
-                    } else if (message.name().equals("revokeToken")) {
+                    } else if (message.name().equals("revokeToken") && !isToFollow(message)) {
                         recalls.followRepeatedRevoke(message);
                     }
                 }
@@ -217,6 +217,15 @@ final class Reconciler {
             case "cancelRun" -> actual.add(workerText(command, "cancel ", "token"));
             default -> throw new CheckFailure("no such command: " + command);
         }
+    }
+
+    /** Whether this entry has issued the revoke that it now retransmits for a WorkerResync. */
+    private boolean isToFollow(final Call revoke) {
+        return toFollow.stream()
+                .anyMatch(
+                        one ->
+                                one.name().equals(revoke.name())
+                                        && one.number("token") == revoke.number("token"));
     }
 
     private boolean isNew(final Call message) {
