@@ -472,7 +472,7 @@ final class RandomCommands {
                 kind[i] =
                         dice < 45
                                 ? held[2] == 0 ? WorkerEventKind.COMPLETED : kindOf(w, held)
-                                : kinds[random.nextInt(kinds.length - 1)];
+                                : kinds[random.nextInt(kinds.length - 2)];
             } else if (!w.sandboxes.isEmpty() && dice < 95) {
                 final int at = random.nextInt(w.sandboxes.size());
                 sandbox[i] = w.sandboxes.get(at)[0];
