@@ -53,8 +53,11 @@ final class FakeWorker implements AutoCloseable {
                                     PayloadChannels.answerPublication(
                                             StreamPair.SMALL, endpoint, image),
                                     PayloadChannels.ANSWER_STREAM_ID));
+            // A response would be lost until its stream is connected.
+            if (answers.get(image.sessionId()).isConnected()) {
+                image.poll(assembler, 64);
+            }
         }
-        runs.poll(assembler, 64);
     }
 
     private void onFragment(
