@@ -70,7 +70,7 @@ class SkipEntryTest {
         try (BerthNode node = launch(cell, heart, null, stopped::countDown)) {
             if (!command.equals("newTerm")) {
                 try (TestClient client = new TestClient(cell, cell.dir.resolve("client"))) {
-                    client.queryStatusUntilAnswered();
+                    client.awaitInitialised();
                     heart.arm();
                     client.sendHello();
                     if (!command.equals("sessionClosed")) { // else it may close before it has sent

@@ -195,6 +195,15 @@ public final class TestClient implements AutoCloseable, EgressListener {
                                 .contains(StatusReplyDecoder.TEMPLATE_ID));
     }
 
+    /** A new cluster responds before it has its settings, but rejects every hello until then. */
+    void awaitInitialised() {
+        TestCell.await(
+                20,
+                () -> "the cluster's settings",
+                this::queryStatusUntilAnswered,
+                () -> initialised);
+    }
+
     @Override
     public void close() {
         CloseHelper.quietCloseAll(cluster, driver);
