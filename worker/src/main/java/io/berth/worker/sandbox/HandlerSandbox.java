@@ -32,6 +32,19 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
     /** How long a slot spins for its next run: enough for a nearby caller's back-to-back call. */
     private static final long SPIN_NS = 100_000;
 
+    /**
+     * A slot joins a {@link Relay} after {@link #TINY_RUNS} consecutive runs that took less than
+     * this.
+     */
+    private static final long TINY_RUN_NS = 20_000;
+
+    private static final int TINY_RUNS = 4;
+
+    /**
+     * Among many busy slots, this many turns of the scheduler cost less than parking and waking.
+     */
+    private static final int CROWD_YIELDS = 3;
+
     private final SandboxSpec spec;
     private final Path codeDirectory;
     private final NoticeQueue notices;
@@ -85,6 +98,20 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
     public void run(final Run run) {
         slots[run.slot].next = run;
         LockSupport.unpark(slots[run.slot].thread);
+    }
+
+    /**
+     * Like {@link #run(Run)}, but leaves it to the relay to wake the thread if the slot's runs are
+     * tiny.
+     */
+    void run(final Run run, final Relay relay) {
+        final Slot slot = slots[run.slot];
+        if (slot.tinyRuns == TINY_RUNS && relay.add(slot.thread)) {
+            run.relay = relay;
+            slot.next = run;
+        } else {
+            run(run);
+        }
     }
 
     @Override
@@ -262,6 +289,11 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
 
         private final BooleanSupplier hasNext = () -> next != null;
 
+        /** The worker reads this between runs, after the notice of the last one. */
+        private int tinyRuns;
+
+        private boolean isInCrowd;
+
         // guarded by the sandbox's lock, so that an interrupt cannot hit the following run
         private Run running;
         private Run interrupted;
@@ -286,10 +318,14 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                 if (run == null) {
                     continue; // interrupted by a stop, or too late for a finished run
                 }
+                isInCrowd = run.relay != null && run.relay.isCrowded();
+                if (run.relay != null) {
+                    run.relay.onBegin();
+                }
                 if (begin(run)) {
                     handle(run);
                 } else {
-                    notices.runEnded(run.end(false, INTERRUPTED, "", RunLog.NO_TAIL));
+                    report(run.end(false, INTERRUPTED, "", RunLog.NO_TAIL));
                 }
             }
         }
@@ -306,7 +342,13 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
 
         /** Waits for a run. Returns null if the thread was interrupted. */
         private Run await() {
-            spin.until(hasNext);
+            if (isInCrowd) {
+                for (int i = 0; i < CROWD_YIELDS && next == null; i++) {
+                    Thread.yield();
+                }
+            } else {
+                spin.until(hasNext);
+            }
             while (!Thread.interrupted()) {
                 final Run run = next;
                 if (run != null) {
@@ -337,6 +379,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             final HandlerContext context = new HandlerContext(spec, run, notices);
             byte[] result;
             Throwable thrown = null;
+            final long startNs = System.nanoTime();
             try {
                 output.begin(run);
                 result = handler.handle(run.takePayload(), context);
@@ -360,12 +403,25 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                     result,
                     thrown == null ? "" : thrown.getClass().getName(),
                     output.end(run, 0));
+            tinyRuns =
+                    System.nanoTime() - startNs < TINY_RUN_NS
+                            ? Math.min(tinyRuns + 1, TINY_RUNS)
+                            : 0;
             if (isOutOfMemory) { // only stopping the sandbox frees the function's memory
                 log.accept("function " + spec.name() + " ran out of memory; stopping its sandbox");
                 lastRuns.add(run);
                 stop();
             } else {
+                report(run);
+            }
+        }
+
+        private void report(final Run run) {
+
+            if (run.relay == null) {
                 notices.runEnded(run);
+            } else {
+                run.relay.onEnd(run);
             }
         }
     }

@@ -145,10 +145,19 @@ public final class NoticeQueue {
     }
 
     void add(final Notice notice) {
+        addQuietly(notice);
+        wakeWorker();
+    }
+
+    void wakeWorker() {
+        taker.run();
+    }
+
+    /** Adds a notice for the worker's next turn, without asking for one. */
+    void addQuietly(final Notice notice) {
         do {
             notice.older = newest.get();
         } while (!newest.compareAndSet(notice.older, notice));
-        taker.run();
     }
 
     /** Removes all notices and returns the oldest, with the links reversed to run oldest first. */

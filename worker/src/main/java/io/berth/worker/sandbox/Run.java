@@ -19,6 +19,10 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     final long sandboxId;
     final int slot;
     final long token;
+
+    /** The group that wakes this run's thread, or null if the worker does. */
+    Relay relay;
+
     private final long placedId;
     private final long invocationId;
     private final long timeoutNs;

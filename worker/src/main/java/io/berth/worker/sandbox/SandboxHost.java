@@ -36,6 +36,7 @@ public final class SandboxHost implements SandboxRuntime {
     private final LongConsumer gone = this::remove;
     private final AdaptiveSpin spin = new AdaptiveSpin(SPIN_NS);
     private final BooleanSupplier hasNotice;
+    private Relay relay;
     private boolean hasHandedOver;
     private String lastEndedHandler;
     private LoadMeter meter;
@@ -71,6 +72,7 @@ public final class SandboxHost implements SandboxRuntime {
         this.logs = logs;
         this.notices = new NoticeQueue(poller, log);
         this.hasNotice = notices::hasAny;
+        this.relay = new Relay(notices);
         this.synthetic = new SyntheticSandboxes(clock);
         this.handlers =
                 (spec, queue, output) ->
@@ -125,14 +127,17 @@ public final class SandboxHost implements SandboxRuntime {
     public int poll(final long nowNs, final SandboxListener listener) {
         if (hasHandedOver) {
             hasHandedOver = false;
+            relay.start(nowNs);
             spin.until(hasNotice);
         }
+        relay = relay.renew(nowNs);
         return synthetic.poll(nowNs, listener) + notices.drain(clock, listener, gone);
     }
 
     /** Returns the time until the next timer is due, from 0 to {@code mostNs}. */
     public long untilDueNs(final long nowNs, final long mostNs) {
-        return synthetic.untilDueNs(nowNs, mostNs);
+        return synthetic.untilDueNs(
+                nowNs, relay.isPending() ? Math.min(mostNs, Relay.CHECK_NS) : mostNs);
     }
 
     @Override
@@ -203,8 +208,12 @@ public final class SandboxHost implements SandboxRuntime {
         if (held != null) {
             final Run begun = new Run(run, input);
             held.runs[begun.slot] = begun;
-            held.sandbox.run(begun);
-            hasHandedOver |= held.sandbox instanceof HandlerSandbox;
+            if (held.sandbox instanceof HandlerSandbox handler) {
+                handler.run(begun, relay);
+                hasHandedOver = true;
+            } else {
+                held.sandbox.run(begun);
+            }
         } else if (synthetic.holds(sandboxId)) {
             synthetic.run(run, input);
         } else {
