@@ -37,9 +37,23 @@ public final class InvokeClient implements AutoCloseable {
     private static final long PAUSE_NS = 50_000_000L;
 
     /** The longest idle wait; the session and connections need upkeep about once a second. */
-    private static final long LONGEST_WAIT_NS = 100_000_000L;
+    private static final long LONGEST_WAIT_NS = 200_000_000L;
+
+    /**
+     * The longest wait with open calls, because only a heartbeat reveals that the last datagram was
+     * lost.
+     */
+    private static final long BUSY_WAIT_NS = 50_000_000L;
 
     private static final long PRESSED_WAIT_NS = 200_000L;
+
+    /**
+     * After this long, the peer is probably unreachable, and retries are {@link
+     * #UNREACHABLE_WAIT_NS} apart unless a datagram arrives.
+     */
+    private static final long UNREACHABLE_AFTER_NS = 50_000_000L;
+
+    private static final long UNREACHABLE_WAIT_NS = 2_000_000L;
 
     /** The maximum number of receive rounds after such a pause, before deadlines are checked. */
     private static final int MAX_ROUNDS = 32;
@@ -57,6 +71,8 @@ public final class InvokeClient implements AutoCloseable {
     private final ClientProtocol protocol;
     private final SilenceWatch silence;
     private long nowNs;
+    private boolean wasPressed;
+    private long pressedSinceNs;
     private long callersLongestNs;
 
     /** A message was offered since the media driver was last woken. */
@@ -224,10 +240,21 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     private long longestWaitNs() {
-        if (isPressed()) {
-            return Math.min(callersLongestNs, PRESSED_WAIT_NS);
+        if (!wasPressed) {
+            pressedSinceNs = nowNs;
         }
-        final long wakeNs = Math.min(protocol.nextWakeNs(), nowNs + LONGEST_WAIT_NS);
+        wasPressed = isPressed();
+        if (wasPressed) {
+            return Math.min(
+                    callersLongestNs,
+                    nowNs - pressedSinceNs < UNREACHABLE_AFTER_NS
+                            ? PRESSED_WAIT_NS
+                            : UNREACHABLE_WAIT_NS);
+        }
+        final long wakeNs =
+                Math.min(
+                        protocol.nextWakeNs(),
+                        nowNs + (protocol.openCalls() > 0 ? BUSY_WAIT_NS : LONGEST_WAIT_NS));
         return Math.max(0, Math.min(callersLongestNs, wakeNs - clock.nanoTime()));
     }
 

@@ -75,6 +75,22 @@ class InvokeClientTest {
         }
     }
 
+    @Test
+    void shouldRetryLessOftenWhenNothingResponds() {
+        try (InvokeClient alone =
+                InvokeClient.connect(
+                        new InvokeClientContext()
+                                .ingressEndpoints("0=127.0.0.1:9")
+                                .egressAddress("127.0.0.1")
+                                .listener(outcome -> {}))) {
+            final long firstNs = alone.untilDueNs();
+            assertTrue(
+                    alone.workUntil(
+                            () -> alone.untilDueNs() == 10 * firstNs,
+                            TimeUnit.SECONDS.toNanos(30)));
+        }
+    }
+
     private record Payload(DirectBuffer payloadBuffer) implements PayloadSource {
         @Override
         public int payloadOffset() {

@@ -189,7 +189,6 @@ public final class ClientProtocol {
         if (sender.isStuck() || core.alarm.isDue(nowNs)) {
             sender.clearStuck();
             core.alarm.clear();
-            work++;
             final int hello = core.session.poll(nowNs);
             if (hello < 0) {
                 core.alarm.at(nowNs);
@@ -205,6 +204,8 @@ public final class ClientProtocol {
             queue.pollCalls(nowNs);
             sender.sendResyncs(nowNs);
             heldCalls.poll(nowNs);
+            // A refused message is no progress, or the thread would spin until its peer connects.
+            work += sender.isStuck() || hello < 0 ? 0 : 1;
         }
         work += core.downloads.poll(nowNs, queue) + core.uploads.poll(nowNs, queue);
         return work + backlogs.poll(nowNs) + queue.startQueued(nowNs) + core.reports.poll(nowNs);

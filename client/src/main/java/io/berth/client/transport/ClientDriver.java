@@ -43,6 +43,12 @@ public final class ClientDriver implements AutoCloseable {
 
     private static final long DRIVERS_LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /**
+     * The longest wait of a thread that runs the driver itself, so that its streams keep sending
+     * heartbeats.
+     */
+    private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final ParkingWaiter peer;
     private final SocketWaiter sockets;
     private final DriverDirectory directory;
@@ -198,7 +204,7 @@ public final class ClientDriver implements AutoCloseable {
 
     /** Caps a wait at the longest time for which the media driver may go without running. */
     public static long boundWaitNs(final long longestNs) {
-        return Math.min(longestNs, DRIVERS_LONGEST_NS);
+        return Math.min(longestNs, HEARTBEAT_NS);
     }
 
     /**

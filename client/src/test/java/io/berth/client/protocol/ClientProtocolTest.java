@@ -120,6 +120,17 @@ class ClientProtocolTest {
     }
 
     @Test
+    void shouldReportNoWorkWhileTheWorkerCannotBeReached() {
+        out.refusingRuns = true;
+        placed("a");
+        world.pass(1);
+        assertEquals(0, world.protocol.poll(world.now));
+        assertEquals(Long.MIN_VALUE, world.protocol.nextWakeNs());
+        out.refusingRuns = false;
+        assertTrue(world.protocol.poll(world.now) > 0);
+    }
+
+    @Test
     void shouldProbeARunThatHasBegunOnlyNowAndThen() {
         placed("a");
         world.running(0, 1, 100);
