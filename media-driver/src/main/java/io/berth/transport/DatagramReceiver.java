@@ -83,7 +83,7 @@ final class DatagramReceiver {
     }
 
     /** Returns the channel's file descriptor, or null if the JDK denies access. */
-    private static FileDescriptor descriptorOf(final DatagramChannel channel) {
+    static FileDescriptor descriptorOf(final DatagramChannel channel) {
         try {
             final Method method = channel.getClass().getDeclaredMethod("getFD");
             method.setAccessible(true);

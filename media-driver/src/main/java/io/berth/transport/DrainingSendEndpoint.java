@@ -36,6 +36,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final ResponseHandshake handshake;
     private DriverConductorProxy conductor;
     private WatchedSocket socket;
+    private DatagramBatch.Socket batching;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
     private NakFlyweight nak;
@@ -55,7 +56,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         clock = context.senderCachedNanoClock();
         burst = waiter == null ? null : new SendBurst(waiter, clock, context.countedErrorHandler());
         final CorkRule rule = waiter == null ? null : waiter.corkRule(channel);
-        cork = rule == null ? null : new Cork(rule, context.mtuLength(), super::send);
+        cork = rule == null ? null : new Cork(rule, context.mtuLength(), this::transmit);
         handshake =
                 waiter != null && channel.isResponseControlMode()
                         ? new ResponseHandshake(context)
@@ -89,6 +90,10 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         super.openDatagramChannel(statusIndicator);
         if (waiter != null) {
             socket = waiter.add(receiveDatagramChannel);
+            batching =
+                    udpChannel.isMultiDestination()
+                            ? null
+                            : DatagramBatch.Socket.of(sendDatagramChannel);
         }
     }
 
@@ -114,7 +119,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             burst.onDatagram(frame);
         }
         if (cork == null) {
-            return super.send(frame);
+            return transmit(frame);
         }
         final int sent = cork.send(frame, clock.nanoTime());
         if (!cork.isEmpty()) {
@@ -126,10 +131,26 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     /** Sends a frame of a response channel. */
     @Override
     public int send(final ByteBuffer frame, final InetSocketAddress address) {
+        if (heartbeats.isNeedless(frame, clock.nanoTime())) {
+            return frame.remaining();
+        }
         if (burst != null) {
             burst.onDatagram(frame);
         }
-        return super.send(frame, address);
+        final int length = frame.remaining();
+        return addToBatch(frame, address) ? length : super.send(frame, address);
+    }
+
+    private int transmit(final ByteBuffer datagram) {
+        final int length = datagram.remaining();
+        return addToBatch(datagram, connectAddress) ? length : super.send(datagram);
+    }
+
+    private boolean addToBatch(final ByteBuffer datagram, final InetSocketAddress address) {
+        return batching != null
+                && address != null
+                && burst.isRunning()
+                && waiter.batch().add(batching, datagram, address);
     }
 
     @Override

@@ -33,6 +33,7 @@ final class SendBurst {
     private final NanoClock clock;
     private final ErrorHandler errorHandler;
     private NetworkPublication behind;
+    private boolean isRunning;
 
     SendBurst(final SocketWaiter waiter, final NanoClock clock, final ErrorHandler errorHandler) {
         this.waiter = waiter;
@@ -65,6 +66,7 @@ final class SendBurst {
 
     /** Sends what flow control allows. Must not be called from within the driver's sender. */
     void run() {
+        isRunning = true;
         try {
             int sent = 0;
             while (behind != null
@@ -76,7 +78,13 @@ final class SendBurst {
             errorHandler.onError(problem);
         } finally {
             behind = null;
+            isRunning = false;
+            waiter.batch().flush();
         }
+    }
+
+    boolean isRunning() {
+        return isRunning;
     }
 
     /**

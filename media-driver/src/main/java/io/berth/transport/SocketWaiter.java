@@ -45,6 +45,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private final ArrayDeque<SendBurst> bursts = new ArrayDeque<>();
     private Function<UdpChannel, CorkRule> corkRules = channel -> null;
     private ArrivalListener listener;
+    private DatagramBatch batch;
     private volatile boolean waiting;
     private volatile boolean blind;
     private boolean often;
@@ -97,6 +98,14 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     /** Runs the burst after the current duty cycle. Called on the driver's thread. */
     void schedule(final SendBurst burst) {
         bursts.add(burst);
+    }
+
+    /** Returns the batch that the bursts use in turn. Called on the driver's thread. */
+    DatagramBatch batch() {
+        if (batch == null) {
+            batch = new DatagramBatch();
+        }
+        return batch;
     }
 
     /** Flushes the corks that are due. Returns the time until the next, at most {@code mostNs}. */

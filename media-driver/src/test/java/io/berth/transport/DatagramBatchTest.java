@@ -1,0 +1,89 @@
+package io.berth.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@Timeout(60)
+@EnabledOnOs(OS.LINUX)
+class DatagramBatchTest {
+    private final DatagramBatch batch = new DatagramBatch();
+    private final Random random = new Random(1);
+    private DatagramChannel sender;
+    private DatagramChannel receiver;
+    private DatagramBatch.Socket socket;
+
+    @BeforeEach
+    void open() throws IOException {
+        receiver =
+                DatagramChannel.open()
+                        .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        sender = DatagramChannel.open();
+        socket = DatagramBatch.Socket.of(sender);
+        assumeTrue(socket != null, "this kernel has no UDP segmentation offload");
+    }
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(sender, receiver);
+    }
+
+    @Test
+    void shouldDeliverTheSameDatagramsInTheSameOrder() throws IOException {
+        final int[] lengths = {32, 1_376, 1_408, 1_408, 1_408, 1_408, 1_408, 1_408, 1_440, 9_600};
+        for (int round = 0; round < 100; round++) {
+            transfer(random.ints(10, 0, lengths.length).map(i -> lengths[i]));
+        }
+        assertTrue(socket.backoff().tries(), "the kernel refused a batch");
+    }
+
+    @Test
+    void shouldSplitABatchAtTheLimitsOfTheKernel() throws IOException {
+        transfer(IntStream.generate(() -> 1_408).limit(47));
+        assertTrue(socket.backoff().tries(), "a batch had too many bytes");
+        transfer(IntStream.generate(() -> 32).limit(129));
+        assertTrue(socket.backoff().tries(), "a batch had too many datagrams");
+    }
+
+    @Test
+    void shouldSendSingleDatagramsIfTheKernelRefusesABatch() throws IOException {
+        socket = new DatagramBatch.Socket(sender, new FileDescriptor(), new Backoff());
+        transfer(IntStream.of(1_408, 1_408, 64));
+        assertFalse(socket.backoff().tries());
+    }
+
+    private void transfer(final IntStream lengths) throws IOException {
+        final InetSocketAddress address = (InetSocketAddress) receiver.getLocalAddress();
+        final List<byte[]> datagrams = lengths.mapToObj(byte[]::new).toList();
+        for (final byte[] datagram : datagrams) {
+            random.nextBytes(datagram);
+            if (!batch.add(socket, ByteBuffer.wrap(datagram), address)) {
+                sender.send(ByteBuffer.wrap(datagram), address);
+            }
+        }
+        batch.flush();
+        final ByteBuffer received = ByteBuffer.allocate(1 << 16);
+        for (final byte[] datagram : datagrams) {
+            receiver.receive(received.clear());
+            assertEquals(ByteBuffer.wrap(datagram), received.flip());
+        }
+    }
+}
