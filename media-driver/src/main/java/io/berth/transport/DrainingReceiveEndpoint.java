@@ -7,6 +7,7 @@ import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SETUP;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
@@ -19,6 +20,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
+import org.agrona.collections.Hashing;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -32,6 +35,8 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final Predicate<InetAddress> sources;
     private final AtomicCounter bytesReceived;
     private final AtomicCounter invalidPackets;
+    private final NanoClock clock;
+    private final StatusFilter statuses = new StatusFilter();
     private WatchedSocket socket;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
@@ -53,6 +58,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         super(udpChannel, dispatcher, statusIndicator, context);
         this.waiter = waiter;
         this.sources = sources;
+        clock = context.receiverCachedNanoClock();
         listener = waiter == null ? null : waiter.listener();
         invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
@@ -141,7 +147,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final InetSocketAddress srcAddress,
             final int transportIndex) {
         if (sources.test(srcAddress.getAddress())) {
-            tellOfStream();
+            tellOfStream(header);
             super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
         }
         drain(buffer, transportIndex);
@@ -160,6 +166,27 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         drain(buffer, transportIndex);
     }
 
+    @Override
+    public void sendStatusMessage(
+            final ImageConnection[] connections,
+            final int sessionId,
+            final int streamId,
+            final int termId,
+            final int termOffset,
+            final int window,
+            final short flags) {
+        if (flags != 0
+                || !statuses.isNeedless(
+                        sessionId,
+                        streamId,
+                        Hashing.compoundKey(termId, termOffset),
+                        window,
+                        clock.nanoTime())) {
+            super.sendStatusMessage(
+                    connections, sessionId, streamId, termId, termOffset, window, flags);
+        }
+    }
+
     private void tellOfData(final DataHeaderFlyweight header, final int length) {
         if (listener != null && length > DataHeaderFlyweight.HEADER_LENGTH) {
             listener.onData(
@@ -167,22 +194,26 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         }
     }
 
-    private void tellOfStream() {
+    private void tellOfStream(final SetupFlyweight header) {
+        statuses.onSetup(header.sessionId(), header.streamId());
         if (listener != null) {
             listener.onStream();
         }
     }
 
-    /** Reads further datagrams, except on multi-destination endpoints, which Aeron polls. */
+    /** Reads further datagrams. A follower receives the log on a multi-destination endpoint. */
     private int drain(final UnsafeBuffer buffer, final int transportIndex) {
         final ByteBuffer bytes = buffer.byteBuffer();
-        if (bytes == null || hasDestinationControl()) {
+        if (bytes == null) {
             return 0;
         }
         wrap(buffer);
         int received = 0;
         for (int i = 1; i < DriverSetup.MAX_DATAGRAMS; i++) {
-            final InetSocketAddress source = receive(bytes);
+            final InetSocketAddress source =
+                    hasDestinationControl()
+                            ? destination(transportIndex).receive(bytes)
+                            : receive(bytes);
             if (source == null) {
                 break;
             }
@@ -207,7 +238,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                 tellOfData(data, length);
                 return super.onDataPacket(data, buffer, length, source, transportIndex);
             case HDR_TYPE_SETUP:
-                tellOfStream();
+                tellOfStream(setup);
                 super.onSetupMessage(setup, buffer, length, source, transportIndex);
                 return length;
             case HDR_TYPE_RTTM:

@@ -53,6 +53,34 @@ class DriverSetupTest {
     @Test
     void shouldReceiveAllThatWaitsInASocketInOneCycle() {
         connect(1);
+        assertReceivedInOneCycle();
+    }
+
+    /** A follower receives the Raft log in this way. */
+    @Test
+    void shouldReceiveAllThatWaitsAtADestinationInOneCycle() {
+        final String channel = "aeron:udp?endpoint=" + freeEndpoint();
+        subscriptions.add(receiver.aeron.addSubscription("aeron:udp?control-mode=manual", STREAM));
+        subscriptions.get(0).addDestination(channel);
+        publications.add(sender.aeron.addPublication(channel, STREAM));
+        awaitConnections();
+        assertReceivedInOneCycle();
+    }
+
+    @Test
+    void shouldNotSendEveryStatusMessageOfAStreamAtRest() {
+        connect(1);
+        until(
+                () -> {
+                    receiver.work();
+                    sender.work();
+                    return receiver.count(SystemCounterDescriptor.STATUS_MESSAGES_SENT)
+                            >= sender.count(SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED) + 3;
+                });
+        assertTrue(publications.get(0).isConnected());
+    }
+
+    private void assertReceivedInOneCycle() {
         final Publication publication = publications.get(0);
         for (int i = 0; i < MESSAGES; i++) {
             while (publication.offer(message) < 0) {
@@ -163,6 +191,10 @@ class DriverSetupTest {
             subscriptions.add(receiver.aeron.addSubscription(channel, STREAM + i));
             publications.add(sender.aeron.addPublication(channel, STREAM + i));
         }
+        awaitConnections();
+    }
+
+    private void awaitConnections() {
         until(
                 () -> {
                     sender.work();
