@@ -41,7 +41,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * #requestDrain} may be called from another thread.
  */
 public final class WorkerAgent implements Agent {
-    private static final long PUBLISH_INTERVAL_NS = 20_000_000L;
+    private static final long PUBLISH_INTERVAL_NS = 100_000_000L;
 
     /** The interval for publishing counters while the worker is idle. */
     private static final long REST_PUBLISH_INTERVAL_NS = 250_000_000L;
