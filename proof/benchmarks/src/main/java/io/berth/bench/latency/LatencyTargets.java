@@ -15,7 +15,8 @@ public final class LatencyTargets {
     private static final double MAX_P99 = 1.25;
     private static final double LEAST_THROUGHPUT = 0.8;
     private static final double UDP_SHARE = 1.5;
-    private static final double LEAST_THROUGHPUT_OF_BOOKED = 0.4;
+    private static final double LEAST_THROUGHPUT_OF_BOOKED = 0.5;
+    private static final double LEAST_THROUGHPUT_OF_INVOKE = 0.5;
     private static final double MAX_P99_OF_BOOKED = 2.5;
 
     /** The subject without replication. It has no target, because its durability is lower. */
@@ -38,6 +39,8 @@ public final class LatencyTargets {
                 if (ratio.load().mode() == Load.Mode.WINDOW) {
                     targets.add(leastThroughput(ratio, LEAST_THROUGHPUT));
                 }
+            } else if (ratio.of().equals(INVOKE) && ratio.load().mode() == Load.Mode.WINDOW) {
+                targets.add(leastThroughput(ratio, LEAST_THROUGHPUT_OF_INVOKE));
             } else if (ratio.to().equals(UDP)) {
                 bookedTarget(report, ratio).ifPresent(targets::add);
             } else if (ratio.of().equals(DECISION) && !ratio.to().equals(UNREPLICATED)) {
