@@ -77,6 +77,8 @@ public final class BerthWorker {
         }
         final ProcessLog log = new ProcessLog(System.err, "berth worker");
         DriverSetup.readOnlyReadableSockets();
+        // Netty's leak detector would record a stack trace for every 128th buffer.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         final int code;
         try {
             code = new BerthWorker().run(WorkerContext.load(Path.of(args[0]), log));
