@@ -25,12 +25,21 @@ final class ResultStore {
 
     private static final int TRIES_PER_POLL = 16;
 
+    /**
+     * The longest wait of a result for others to share its datagram, while its slot runs a
+     * successor.
+     */
+    static final long BATCH_NS = 1_000_000;
+
+    private static final int MAX_BATCH = 32;
+
     final ResultSender deliveries;
     private final Registration registration;
     private final LoadTracker load;
     private final Downgrade downgrade = new Downgrade(StructureCheck.payload());
     private final Long2ObjectHashMap<KeptResult> byToken = new Long2ObjectHashMap<>();
     private final ArrayDeque<KeptResult> waiting = new ArrayDeque<>();
+    private final ArrayDeque<KeptResult> batch = new ArrayDeque<>();
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ResultEncoder message = new ResultEncoder();
@@ -42,6 +51,7 @@ final class ResultStore {
     private KeptResult free;
     private long bytes;
     private int unsent;
+    private long batchDueNs;
 
     ResultStore(
             final Registration registration,
@@ -100,7 +110,41 @@ final class ResultStore {
         while (bytes > registration.settings.resultBudgetBytes() && oldest != result) {
             drop(oldest);
         }
-        reply(result);
+        if (Successors.waitsFor(slot) && mayWait(result)) {
+            // After half of the successor's expected run, the caller needs the result to send the
+            // next one.
+            if (batch.isEmpty()) {
+                batchDueNs = nowNs + Math.min(BATCH_NS, result.durationNs / 2);
+            }
+            batch.add(result);
+        } else {
+            reply(result);
+        }
+    }
+
+    private boolean mayWait(final KeptResult result) {
+        return result.end == RunEnd.COMPLETED
+                && result.delivery == null
+                && batch.size() < MAX_BATCH
+                && registration.output.hasRoomFor(result.replyTo);
+    }
+
+    boolean hasBatch() {
+        return !batch.isEmpty();
+    }
+
+    /** Sends the batch if it is due, or if no further result can join it. */
+    int pollBatch(final long nowNs, final boolean mayGrow) {
+        return mayGrow && nowNs - batchDueNs < 0 ? 0 : sendBatch();
+    }
+
+    /** Must precede every other response, so that a caller receives them in order. */
+    int sendBatch() {
+        final int count = batch.size();
+        while (!batch.isEmpty()) {
+            offer(batch.remove());
+        }
+        return count;
     }
 
     /** Selects the attributes to send. An error type goes to every caller that can decode it. */
@@ -127,11 +171,19 @@ final class ResultStore {
     }
 
     void reply(final KeptResult result) {
+        sendBatch();
+        offer(result);
+    }
+
+    private void offer(final KeptResult result) {
         if (result.delivery != null) {
             result.delivery.offerTo(result.replyTo);
             return;
         }
-        final boolean sent = send(result);
+        final KeptResult other = unsent == 0 ? null : byToken.get(-result.key);
+        final boolean wouldOvertake =
+                other != null && other.unsent && other.sequence < result.sequence;
+        final boolean sent = !wouldOvertake && send(result);
         if (result.unsent == sent) {
             result.unsent = !sent;
             unsent += sent ? -1 : 1;
@@ -225,6 +277,9 @@ final class ResultStore {
     }
 
     private void remove(final KeptResult result) {
+        if (batch.contains(result)) {
+            sendBatch();
+        }
         unlink(result);
         if (result.delivery != null) {
             deliveries.drop(result.delivery);

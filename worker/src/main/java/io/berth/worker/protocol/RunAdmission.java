@@ -35,7 +35,7 @@ final class RunAdmission {
     private static final int REMEMBERED_REFUSALS = 1_024;
 
     final PayloadReceiver arrivals;
-    final Successors successors = new Successors(this);
+    final Successors successors;
     private final Registration registration;
     private final PlacementVerifier verifier;
     private final EventSender events;
@@ -72,6 +72,7 @@ final class RunAdmission {
         this.verifier = verifier;
         this.events = events;
         this.results = results;
+        successors = new Successors(this, results);
         this.table = table;
         this.supervisor = supervisor;
         this.bookings = bookings;
@@ -389,6 +390,7 @@ final class RunAdmission {
     }
 
     private void send(final long replyTo, final int encodedLength) {
+        results.sendBatch();
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encodedLength;
         if (!registration.output.sendToCaller(replyTo, buffer, length)
                 && waitingCount < MAX_WAITING) {

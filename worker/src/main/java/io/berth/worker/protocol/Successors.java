@@ -10,6 +10,7 @@ final class Successors {
     static final long LONGEST_WAIT_NS = 20_000_000L;
 
     private final RunAdmission admission;
+    private final ResultStore results;
     private final ArrayList<RunSlot> slots = new ArrayList<>();
     private final RunInput input = new RunInput();
 
@@ -21,8 +22,13 @@ final class Successors {
         private long dueNs;
     }
 
-    Successors(final RunAdmission admission) {
+    Successors(final RunAdmission admission, final ResultStore results) {
+        this.results = results;
         this.admission = admission;
+    }
+
+    static boolean waitsFor(final RunSlot slot) {
+        return slot.successor != null && slot.successor.isWaiting;
     }
 
     void add(
@@ -45,7 +51,7 @@ final class Successors {
     }
 
     long untilDueNs(final long nowNs, final long mostNs) {
-        long waitNs = mostNs;
+        long waitNs = results.hasBatch() ? Math.min(mostNs, ResultStore.BATCH_NS) : mostNs;
         for (int i = 0; i < slots.size(); i++) {
             waitNs = Math.min(waitNs, Math.max(0, slots.get(i).successor.dueNs - nowNs));
         }
@@ -71,6 +77,6 @@ final class Successors {
                         slot);
             }
         }
-        return before - slots.size();
+        return before - slots.size() + results.pollBatch(nowNs, !slots.isEmpty());
     }
 }

@@ -365,7 +365,9 @@ public final class Peers {
                 .payloadLength(request.bookingMark == 0 ? length : request.bookingMark)
                 .checksum(request.whole ? checksum : checksum ^ 1)
                 .sandboxSlot(request.sandboxSlot)
-                .isPipelined(io.berth.schemas.payload.BooleanType.FALSE)
+                .isPipelined(
+                        io.berth.schemas.payload.BooleanType.get(
+                                (short) (request.isPipelined ? 1 : 0)))
                 .putBody(request.payload, 0, length);
         final int sent =
                 new Downgrade(StructureCheck.payload()).to(request.version, buffer, run.limit());

@@ -26,5 +26,7 @@ final class RunRequest {
     /** What a booking has in the place of the length, 0: it is for one run. */
     long bookingMark;
 
+    boolean isPipelined;
+
     DirectBuffer payload = new UnsafeBuffer(new byte[0]);
 }
