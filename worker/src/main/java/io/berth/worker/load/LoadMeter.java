@@ -33,6 +33,8 @@ public final class LoadMeter implements AutoCloseable {
     /** Rounds stay short for this long after the worker's start, and after a start or call. */
     private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final long CROWDED_RECENT_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final LoadSettings settings;
     private final ProcessHost processes;
     private final Runnable waker;
@@ -188,7 +190,7 @@ public final class LoadMeter implements AutoCloseable {
             try {
                 readReadySandboxes();
                 final long nowNs = System.nanoTime();
-                isIdle = nowNs - activeNs >= RECENT_NS;
+                isIdle = nowNs - activeNs >= recentNs();
                 // Reading activeNs again catches a call that came too early to see isIdle.
                 final long leftNs = roundNs + roundLengthNs(nowNs - activeNs) - nowNs;
                 if (leftNs > 0) {
@@ -209,8 +211,18 @@ public final class LoadMeter implements AutoCloseable {
         }
     }
 
-    private static long roundLengthNs(final long inactiveNs) {
-        if (inactiveNs < RECENT_NS) {
+    /**
+     * The balancer avoids a worker whose CPUs other programs use, so it should soon hear when they
+     * stop.
+     */
+    private long recentNs() {
+        return latest != null && latest.available() < latest.cores() * 3 / 4
+                ? CROWDED_RECENT_NS
+                : RECENT_NS;
+    }
+
+    private long roundLengthNs(final long inactiveNs) {
+        if (inactiveNs < recentNs()) {
             return ROUND_NS;
         }
         return inactiveNs < UNUSED_AFTER_NS ? IDLE_ROUND_NS : UNUSED_ROUND_NS;

@@ -12,9 +12,9 @@ import io.berth.wire.StructureCheck;
 
 /**
  * Sends heartbeats (pulses), which carry this worker's load when it has changed enough (rule 55). A
- * busy worker sends an extra pulse for a change, at most one per sampling round. An idle worker
- * waits for its next regular pulse, so that load reports add no Raft log entries in an idle
- * cluster.
+ * busy worker sends an extra pulse for a change, at most one per sampling round. A worker that has
+ * long been idle waits for its next regular pulse, so that load reports add no Raft log entries in
+ * an idle cluster.
  */
 final class PulseSender {
     private static final int LOAD_LEVEL = 3;
@@ -30,6 +30,14 @@ final class PulseSender {
 
     /** The refresh interval for function estimates, which other workers may have overwritten. */
     private static final long FUNCTION_REFRESH_NS = 2 * REFRESH_NS;
+
+    /**
+     * For this many rounds after its last call, a worker's sandboxes are likely to be wanted again.
+     */
+    private static final int RECENT_ROUNDS = 40;
+
+    /** In the first rounds of an overload, the balancer may not know of a better worker yet. */
+    private static final int EAGER_ROUNDS = 4;
 
     private final Registration registration;
     private final LoadTracker load;
@@ -56,6 +64,8 @@ final class PulseSender {
     private long sentBookedDemand;
     private boolean sentFaulty;
     private boolean wasOverloaded;
+    private int recentRoundsLeft;
+    private int eagerRounds;
 
     PulseSender(final Registration registration, final LoadTracker load, final UseSender use) {
         this.registration = registration;
@@ -103,8 +113,20 @@ final class PulseSender {
                     unconfirmedPulse != 0
                             || hasChanged()
                             || isBusy && nowNs - sentNs >= REFRESH_NS - MIN_INTERVAL_NS / 2;
-            isUrgent |= hasNews && (isBusy || load.haveBookingsChanged);
+            recentRoundsLeft = isBusy ? RECENT_ROUNDS : Math.max(0, recentRoundsLeft - 1);
+            isUrgent |= hasNews && (isBusy || load.haveBookingsChanged || hasRecovered());
+            if (load.bookedDemand <= load.available + ONE / 2) {
+                eagerRounds = 0;
+            } else if (eagerRounds < EAGER_ROUNDS) {
+                eagerRounds++;
+                use.request();
+            }
         }
+    }
+
+    /** Whether the balancer avoids this worker for other programs that have left its CPUs. */
+    private boolean hasRecovered() {
+        return recentRoundsLeft > 0 && load.available - sentAvailable >= load.cores / 4;
     }
 
     private boolean hasChanged() {
@@ -201,6 +223,7 @@ final class PulseSender {
         // Report bookings as soon as the worker is overloaded, so the balancer can move them.
         final boolean isOverloaded = load.bookedDemand > load.available;
         if (isOverloaded && !wasOverloaded) {
+
             use.request();
         }
         wasOverloaded = isOverloaded;

@@ -137,6 +137,34 @@ class LoadReportTest {
     }
 
     @Test
+    void shouldReportAtOnceThatOtherProgramsHaveLeftARecentlyUsedWorker() {
+        busyRound(250, 0);
+        idleRounds(8);
+        available = 200;
+        for (int i = 0; i < 8 && last().available() != 200; i++) {
+            idleRounds(1);
+        }
+        assertEquals(200, last().available());
+        available = 1_900;
+        idleRounds(1);
+        assertEquals(1_900, last().available());
+    }
+
+    @Test
+    void shouldReportItsBookingsEveryRoundOnlyInTheFirstSecondOfAnOverload() {
+        busyRound(250, 0);
+        available = 300;
+        for (final int expected : new int[] {4, 1}) {
+            worker.poll().uses.clear();
+            for (int i = 0; i < 4; i++) {
+                busyRound(250, 0);
+                worker.poll();
+            }
+            assertEquals(expected, worker.uses.size());
+        }
+    }
+
+    @Test
     void shouldRepeatAReportThatWasNotAcknowledged() {
         busyRound(250, 0);
         worker.run(1, TOKEN, ++run);

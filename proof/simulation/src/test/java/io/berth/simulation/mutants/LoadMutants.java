@@ -43,7 +43,7 @@ final class LoadMutants {
                             "sends extra pulses while it is idle",
                             "55",
                             "PulseSender",
-                            "hasNews && (isBusy || load.haveBookingsChanged)",
+                            "hasNews && (isBusy || load.haveBookingsChanged || hasRecovered())",
                             "hasNews",
                             "sends extra pulses",
                             judged("an idle worker beside other programs")),
