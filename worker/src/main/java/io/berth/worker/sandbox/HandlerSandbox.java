@@ -106,8 +106,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
      */
     void run(final Run run, final Relay relay) {
         final Slot slot = slots[run.slot];
-        if (slot.tinyRuns == TINY_RUNS && relay.add(slot.thread)) {
-            run.relay = relay;
+        if (slot.tinyRuns == TINY_RUNS && relay.add(run, slot.thread)) {
             slot.next = run;
         } else {
             run(run);
@@ -320,7 +319,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
                 }
                 isInCrowd = run.relay != null && run.relay.isCrowded();
                 if (run.relay != null) {
-                    run.relay.onBegin();
+                    run.relay.onBegin(run);
                 }
                 if (begin(run)) {
                     handle(run);

@@ -30,9 +30,9 @@ final class Relay {
     static final int CAPACITY = 256;
 
     private final NoticeQueue notices;
-    private final Queue<Thread> unwoken = new ManyToManyConcurrentArrayQueue<>(CAPACITY);
+    private final Queue<Run> unwoken = new ManyToManyConcurrentArrayQueue<>(CAPACITY);
     private final AtomicInteger notBegun = new AtomicInteger();
-    private final Thread[] added = new Thread[CAPACITY];
+    private final Run[] added = new Run[CAPACITY];
     private volatile boolean isDissolved;
     private volatile boolean isCrowded;
     private int runs;
@@ -46,7 +46,7 @@ final class Relay {
     // ---- the worker's thread
 
     /** Adds a run, before its thread can see it. Returns false if the group is full. */
-    boolean add(final Thread thread) {
+    boolean add(final Run run, final Thread thread) {
         if (runs == CAPACITY) {
             return false;
         }
@@ -54,7 +54,9 @@ final class Relay {
             isCrowded = true;
         }
         notBegun.incrementAndGet();
-        added[runs - 1] = thread;
+        added[runs - 1] = run;
+        run.relay = this;
+        run.sleeper = thread;
         return true;
     }
 
@@ -68,7 +70,7 @@ final class Relay {
         }
         while (started < runs) {
             if (!unwoken.offer(added[started])) {
-                LockSupport.unpark(added[started]);
+                LockSupport.unpark(added[started].sleeper);
             }
             added[started++] = null;
         }
@@ -111,8 +113,18 @@ final class Relay {
         return isCrowded;
     }
 
+    /**
+     * Skips threads that have found their runs by themselves, since they may have ended them
+     * already.
+     */
     private void wakeNext() {
-        LockSupport.unpark(unwoken.poll());
+        for (Run run = unwoken.poll(); run != null; run = unwoken.poll()) {
+            final Thread sleeper = run.sleeper;
+            if (sleeper != null) {
+                LockSupport.unpark(sleeper);
+                return;
+            }
+        }
     }
 
     // ---- the threads of the runs
@@ -121,7 +133,8 @@ final class Relay {
      * The last run releases the earlier results before it begins, because the worker sets no timer
      * for it.
      */
-    void onBegin() {
+    void onBegin(final Run run) {
+        run.sleeper = null;
         if (notBegun.decrementAndGet() == 0 && notices.hasAny()) {
             notices.wakeWorker();
         }

@@ -23,6 +23,9 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     /** The group that wakes this run's thread, or null if the worker does. */
     Relay relay;
 
+    /** The thread that the relay must wake, until that thread has taken this run. */
+    volatile Thread sleeper;
+
     private final long placedId;
     private final long invocationId;
     private final long timeoutNs;

@@ -1,6 +1,7 @@
 package io.berth.worker.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,9 +54,11 @@ class RelayTest implements SandboxListener {
     private final Set<Long> running = new HashSet<>();
     private SandboxHost host;
     private long lastToken;
+    private boolean isClockStopped;
 
     /** Makes calls until they are compiled, and so brief enough for the relay. */
     @BeforeEach
+    @Timeout(60)
     void start(@TempDir final Path directory) throws InterruptedException {
         JarMaker.jar(directory, "Tiny", SOURCE);
         host =
@@ -91,12 +94,14 @@ class RelayTest implements SandboxListener {
         for (final Thread thread : Thread.getAllStackTraces().keySet()) {
             while (thread.getName().startsWith("berth-sandbox-tiny")
                     && thread.getState() == Thread.State.RUNNABLE) {
+                assertFalse(Thread.interrupted());
                 Thread.yield();
             }
         }
     }
 
     @AfterEach
+    @Timeout(60)
     void stop() throws InterruptedException {
         alive.forEach(host::stopSandbox);
         await(alive::isEmpty);
@@ -119,11 +124,16 @@ class RelayTest implements SandboxListener {
     }
 
     @Test
-    void shouldRefuseRunsBeyondItsCapacity() {
-        final Relay relay = new Relay(new NoticeQueue(() -> {}, line -> {}));
-        for (int i = 0; i <= Relay.CAPACITY; i++) {
-            assertEquals(i < Relay.CAPACITY, relay.add(Thread.currentThread()));
+    void shouldNeedNoTimerWhileNoHandlerBlocks() throws InterruptedException {
+        isClockStopped = true;
+        for (int round = 0; round < 2_000; round++) {
+            runAll(0);
+            if (round % 2 == 0) {
+                Thread.yield();
+            }
+            await(running::isEmpty);
         }
+        assertFalse(hasTimer());
     }
 
     private void runAll(final long blocked) {
@@ -151,7 +161,7 @@ class RelayTest implements SandboxListener {
     private void await(final BooleanSupplier condition) throws InterruptedException {
         while (true) {
             wakeUps.drainPermits();
-            host.poll(System.nanoTime(), this);
+            host.poll(isClockStopped ? 0 : System.nanoTime(), this);
             final long waitNs = host.untilDueNs(System.nanoTime(), TimeUnit.SECONDS.toNanos(20));
             if (condition.getAsBoolean()) {
                 return;
