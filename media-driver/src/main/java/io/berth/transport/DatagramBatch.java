@@ -34,14 +34,25 @@ final class DatagramBatch {
     private Socket socket;
     private InetSocketAddress address;
     private int datagramLength;
+    private boolean isBlocked;
+
+    /** Sends like {@link DatagramChannel#send}. */
+    interface Sender {
+        int send(ByteBuffer datagram, InetSocketAddress to) throws IOException;
+    }
 
     /** A channel that can send batches. */
-    record Socket(DatagramChannel channel, FileDescriptor descriptor, Backoff backoff) {
+    record Socket(
+            DatagramChannel channel, Sender sender, FileDescriptor descriptor, Backoff backoff) {
         /** Returns null if the JDK or the operating system does not allow batches. */
         static Socket of(final DatagramChannel channel) {
             return SET_OPTION == null
                     ? null
-                    : new Socket(channel, DatagramReceiver.descriptorOf(channel), new Backoff());
+                    : new Socket(
+                            channel,
+                            channel::send,
+                            DatagramReceiver.descriptorOf(channel),
+                            new Backoff());
         }
     }
 
@@ -88,7 +99,7 @@ final class DatagramBatch {
                 || bytes.position() == MAX_DATAGRAMS * datagramLength) {
             flush();
         }
-        if (length > MAX_DATAGRAM_LENGTH) {
+        if (isBlocked || length > MAX_DATAGRAM_LENGTH) {
             return false;
         }
         if (bytes.position() == 0) {
@@ -103,35 +114,51 @@ final class DatagramBatch {
         return true;
     }
 
-    void flush() {
-        final int length = bytes.position();
-        try {
-            if (length <= datagramLength || !sendTogether()) {
-                for (int at = 0; at < length; at += datagramLength) {
-                    socket.channel.send(
-                            bytes.limit(Math.min(length, at + datagramLength)).position(at),
-                            address);
-                }
-            }
-        } catch (final IOException ignored) {
-            // Aeron retransmits the datagrams by itself, and reports the error if it persists.
-        } finally {
-            bytes.clear();
+    /** Sends what a full socket has left over, and returns whether anything is still left. */
+    boolean retry() {
+        if (isBlocked) {
+            flush();
         }
+        return isBlocked;
     }
 
-    private boolean sendTogether() {
-        if (!socket.backoff.tries()) {
+    /** Keeps what a full socket does not take, because Aeron counts it as sent. */
+    void flush() {
+        final int length = bytes.flip().limit();
+        try {
+            if (length <= datagramLength || !offerTogether()) {
+                int sent = 1;
+                while (sent > 0 && bytes.position() < length) {
+                    sent =
+                            socket.sender.send(
+                                    bytes.limit(
+                                            Math.min(length, bytes.position() + datagramLength)),
+                                    address);
+                }
+            }
+            bytes.limit(length).compact();
+        } catch (final IOException failure) {
+            // Aeron retransmits the datagrams by itself, and reports the error if it persists.
+            bytes.clear();
+        }
+        isBlocked = bytes.position() > 0;
+    }
+
+    /** Returns false if the datagrams must be sent one by one. */
+    private boolean offerTogether() {
+        if (!socket.channel.isOpen() || !socket.backoff.tries()) {
             return false;
         }
         try {
             SET_OPTION.invokeExact(
                     socket.descriptor, false, SOL_UDP, UDP_SEGMENT, datagramLength, false);
             try {
-                return socket.channel.send(bytes.flip(), address) > 0;
+                socket.sender.send(bytes, address);
             } finally {
                 SET_OPTION.invokeExact(socket.descriptor, false, SOL_UDP, UDP_SEGMENT, 0, false);
             }
+            socket.backoff.paid();
+            return true;
         } catch (final Throwable refused) {
             // The route has a smaller MTU, or its device cannot compute checksums.
             socket.backoff.inVain();

@@ -149,6 +149,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private boolean addToBatch(final ByteBuffer datagram, final InetSocketAddress address) {
         return batching != null
                 && address != null
+                && !waiter.retryBatch()
                 && burst.isRunning()
                 && waiter.batch().add(batching, datagram, address);
     }

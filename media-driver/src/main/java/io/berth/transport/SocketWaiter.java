@@ -108,9 +108,17 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         return batch;
     }
 
-    /** Flushes the corks that are due. Returns the time until the next, at most {@code mostNs}. */
+    /** See {@link DatagramBatch#retry}. Called on the driver's thread. */
+    boolean retryBatch() {
+        return batch != null && batch.retry();
+    }
+
+    /**
+     * Flushes a blocked batch and the corks that are due. Returns the time until the next, at most
+     * {@code mostNs}.
+     */
     private long pollCorks(final long mostNs) {
-        long waitNs = mostNs;
+        long waitNs = retryBatch() ? 0 : mostNs;
         for (int i = corked.size() - 1; i >= 0; i--) {
             final Cork cork = corked.get(i);
             waitNs = cork.poll(System.nanoTime(), waitNs);

@@ -30,6 +30,8 @@ class DatagramBatchTest {
     private DatagramChannel sender;
     private DatagramChannel receiver;
     private DatagramBatch.Socket socket;
+    private int sends;
+    private int retries;
 
     @BeforeEach
     void open() throws IOException {
@@ -65,9 +67,25 @@ class DatagramBatchTest {
 
     @Test
     void shouldSendSingleDatagramsIfTheKernelRefusesABatch() throws IOException {
-        socket = new DatagramBatch.Socket(sender, new FileDescriptor(), new Backoff());
+        socket =
+                new DatagramBatch.Socket(sender, sender::send, new FileDescriptor(), new Backoff());
         transfer(IntStream.of(1_408, 1_408, 64));
         assertFalse(socket.backoff().tries());
+    }
+
+    @Test
+    void shouldKeepWhatAFullSocketDoesNotTake() throws IOException {
+        for (final FileDescriptor descriptor : List.of(socket.descriptor(), new FileDescriptor())) {
+            socket =
+                    new DatagramBatch.Socket(
+                            sender,
+                            (datagram, to) -> ++sends % 4 == 0 ? sender.send(datagram, to) : 0,
+                            descriptor,
+                            new Backoff());
+            retries = 0;
+            transfer(IntStream.of(1_408, 1_408, 64));
+            assertTrue(retries > 0);
+        }
     }
 
     private void transfer(final IntStream lengths) throws IOException {
@@ -80,6 +98,9 @@ class DatagramBatchTest {
             }
         }
         batch.flush();
+        while (batch.retry()) {
+            retries++;
+        }
         final ByteBuffer received = ByteBuffer.allocate(1 << 16);
         for (final byte[] datagram : datagrams) {
             receiver.receive(received.clear());
