@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class HeartbeatFilter {
     /** The minimum interval between identical heartbeats. It is halved for the first two. */
-    static final long APART_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    static final long APART_NS = TimeUnit.MILLISECONDS.toNanos(190);
 
     private static final int LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
 

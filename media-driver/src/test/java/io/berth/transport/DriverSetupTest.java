@@ -104,11 +104,13 @@ class DriverSetupTest {
         connect(STREAMS);
         final long before = sender.count(SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED);
         final long sentBefore = receiver.count(SystemCounterDescriptor.STATUS_MESSAGES_SENT);
+        // The counter includes the two of three repeats that the filter drops.
+
         until(
                 () -> {
                     receiver.work();
                     return receiver.count(SystemCounterDescriptor.STATUS_MESSAGES_SENT)
-                            >= sentBefore + STREAMS;
+                            >= sentBefore + 3 * STREAMS;
                 });
 
         sender.work();
