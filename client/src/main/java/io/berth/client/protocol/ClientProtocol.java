@@ -189,9 +189,8 @@ public final class ClientProtocol {
         if (sender.isStuck() || core.alarm.isDue(nowNs)) {
             sender.clearStuck();
             core.alarm.clear();
-            final int hello = core.session.poll(nowNs);
-            if (hello < 0) {
-                core.alarm.at(nowNs);
+            if (core.session.poll(nowNs) < 0) {
+                sender.setStuck();
             }
             core.session.arm(core.alarm);
             if (core.session.isReady() && nowNs >= core.session.resyncAtNs) {
@@ -205,7 +204,7 @@ public final class ClientProtocol {
             sender.sendResyncs(nowNs);
             heldCalls.poll(nowNs);
             // A refused message is no progress, or the thread would spin until its peer connects.
-            work += sender.isStuck() || hello < 0 ? 0 : 1;
+            work += sender.isStuck() ? 0 : 1;
         }
         work += core.downloads.poll(nowNs, queue) + core.uploads.poll(nowNs, queue);
         return work + backlogs.poll(nowNs) + queue.startQueued(nowNs) + core.reports.poll(nowNs);

@@ -43,6 +43,10 @@ final class RequestSender {
         return stuck;
     }
 
+    void setStuck() {
+        stuck = true;
+    }
+
     void clearStuck() {
         stuck = false;
     }
