@@ -192,6 +192,9 @@ final class ResultSender {
             return 0;
         }
         isPressed = true;
+        if (results.wouldOvertake(delivery.token, delivery.sequence)) {
+            return 0;
+        }
         offer.wrapAndApplyHeader(buffer, 0, header)
                 .transferId(delivery.id)
                 .token(delivery.token)

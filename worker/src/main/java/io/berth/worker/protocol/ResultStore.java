@@ -175,15 +175,18 @@ final class ResultStore {
         offer(result);
     }
 
+    /** Whether back pressure still holds the result of the booking's previous run. */
+    boolean wouldOvertake(final long token, final long run) {
+        final KeptResult previous = unsent == 0 ? null : find(token, run - 1);
+        return previous != null && previous.unsent && previous.sequence == run - 1;
+    }
+
     private void offer(final KeptResult result) {
         if (result.delivery != null) {
             result.delivery.offerTo(result.replyTo);
             return;
         }
-        final KeptResult other = unsent == 0 ? null : byToken.get(-result.key);
-        final boolean wouldOvertake =
-                other != null && other.unsent && other.sequence < result.sequence;
-        final boolean sent = !wouldOvertake && send(result);
+        final boolean sent = !wouldOvertake(result.token, result.sequence) && send(result);
         if (result.unsent == sent) {
             result.unsent = !sent;
             unsent += sent ? -1 : 1;
