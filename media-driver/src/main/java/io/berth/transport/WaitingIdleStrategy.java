@@ -22,6 +22,8 @@ public final class WaitingIdleStrategy implements IdleStrategy {
     private final Runnable partner;
     private int workTurns;
     private int idleTurns;
+    private boolean looksTwice;
+    private boolean owesLook;
 
     /**
      * @param longestNs supplies the timeout of each wait between turns.
@@ -34,6 +36,16 @@ public final class WaitingIdleStrategy implements IdleStrategy {
         this.partner = partner;
     }
 
+    /**
+     * Makes the thread poll at least twice after each wait. A subscriber needs this if another
+     * thread runs its driver: a poll that only passes the padding at the end of a term reports no
+     * work, although messages follow.
+     */
+    public WaitingIdleStrategy lookingTwice() {
+        looksTwice = true;
+        return this;
+    }
+
     /** Idles between two turns. */
     @Override
     public void idle(final int workCount) {
@@ -42,6 +54,9 @@ public final class WaitingIdleStrategy implements IdleStrategy {
             workTurns = Math.min(workTurns + 1, MAX_TURNS);
             waiter.worked();
             partner.run();
+            owesLook = false;
+        } else if (owesLook) {
+            owesLook = false;
         } else {
             pause(longestNs.getAsLong());
         }
@@ -58,6 +73,7 @@ public final class WaitingIdleStrategy implements IdleStrategy {
         if (2 * idleTurns >= workTurns) {
             workTurns = 0;
             waiter.await(mostNs);
+            owesLook = looksTwice;
         } else if (idleTurns++ < SPINS) {
             Thread.onSpinWait();
         } else {

@@ -43,6 +43,14 @@ class WaitingIdleStrategyTest {
         assertEquals(0, turnsUntilItWaits());
     }
 
+    @Test
+    void shouldLetASubscriberPassThePaddingOfATermBeforeItWaitsAgain() {
+        idle.lookingTwice();
+        turnsUntilItWaits();
+        assertEquals(1, turnsUntilItWaits());
+        assertEquals(1, turnsUntilItWaits());
+    }
+
     private int turnsUntilItWaits() {
         final int before = waits;
         int turns = 0;

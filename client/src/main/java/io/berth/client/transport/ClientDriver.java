@@ -199,7 +199,8 @@ public final class ClientDriver implements AutoCloseable {
         }
         return sockets == null
                 ? newIdleStrategy()
-                : new WaitingIdleStrategy(new PacedWaiter(peer), longestNs, sockets::wake);
+                : new WaitingIdleStrategy(new PacedWaiter(peer), longestNs, sockets::wake)
+                        .lookingTwice();
     }
 
     /** Caps a wait at the longest time for which the media driver may go without running. */

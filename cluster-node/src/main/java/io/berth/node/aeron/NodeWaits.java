@@ -115,12 +115,13 @@ public final class NodeWaits implements AutoCloseable {
     /** Returns an idle strategy for the service's thread. */
     public IdleStrategy ofService() {
         return new WaitingIdleStrategy(
-                service,
-                () ->
-                        looksOften()
-                                ? WaitingIdleStrategy.SHORT_NS
-                                : Math.min(SERVICE_LONGEST_NS, serviceDueNs.getAsLong()),
-                node::wake);
+                        service,
+                        () ->
+                                looksOften()
+                                        ? WaitingIdleStrategy.SHORT_NS
+                                        : Math.min(SERVICE_LONGEST_NS, serviceDueNs.getAsLong()),
+                        node::wake)
+                .lookingTwice();
     }
 
     /** Returns an idle strategy that wakes the driver, for clients that wait for it. */
