@@ -203,7 +203,7 @@ public final class ClientProtocol {
             queue.pollCalls(nowNs);
             sender.sendResyncs(nowNs);
             heldCalls.poll(nowNs);
-            // A refused message is no progress, or the thread would spin until its peer connects.
+            // Counting a refused message as work would make the thread spin.
             work += sender.isStuck() ? 0 : 1;
         }
         work += core.downloads.poll(nowNs, queue) + core.uploads.poll(nowNs, queue);

@@ -124,7 +124,7 @@ final class PulseSender {
         }
     }
 
-    /** Whether the balancer avoids this worker for other programs that have left its CPUs. */
+    /** Whether a recently used worker has regained much CPU since its last report. */
     private boolean hasRecovered() {
         return recentRoundsLeft > 0 && load.available - sentAvailable >= load.cores / 4;
     }

@@ -111,8 +111,7 @@ final class ResultStore {
             drop(oldest);
         }
         if (Successors.waitsFor(slot) && mayWait(result)) {
-            // After half of the successor's expected run, the caller needs the result to send the
-            // next one.
+            // The caller must get the result in time to send another run before the successor ends.
             if (batch.isEmpty()) {
                 batchDueNs = nowNs + Math.min(BATCH_NS, result.durationNs / 2);
             }
@@ -138,7 +137,7 @@ final class ResultStore {
         return mayGrow && nowNs - batchDueNs < 0 ? 0 : sendBatch();
     }
 
-    /** Must precede every other response, so that a caller receives them in order. */
+    /** Sends the batch. It must precede every other response, to keep responses in order. */
     int sendBatch() {
         final int count = batch.size();
         while (!batch.isEmpty()) {
