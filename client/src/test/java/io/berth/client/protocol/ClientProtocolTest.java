@@ -120,6 +120,16 @@ class ClientProtocolTest {
     }
 
     @Test
+    void shouldReportNoWorkWhileItsHelloIsRefused() {
+        final ClientWorld fresh = new ClientWorld();
+        fresh.out.refusing = true;
+        fresh.connect();
+        assertEquals(0, fresh.protocol.poll(fresh.now));
+        fresh.out.refusing = false;
+        assertTrue(fresh.protocol.poll(fresh.now) > 0);
+    }
+
+    @Test
     void shouldReportNoWorkWhileTheWorkerCannotBeReached() {
         out.refusingRuns = true;
         placed("a");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.ResultDecoder;
 import io.berth.schemas.payload.RunDecoder;
+import io.berth.wire.PayloadLimits;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,7 @@ class ResultBatchTest extends BookedSlot {
     @BeforeEach
     void endTheFirstRun() {
         worker.sandbox(OTHER);
+        worker.callerTakesChunks = true;
         worker.request.version = RunDecoder.SCHEMA_VERSION;
         for (int number = 1; number <= 2; number++) {
             worker.request.isPipelined = number == 2;
@@ -69,6 +71,19 @@ class ResultBatchTest extends BookedSlot {
         ended();
         worker.poll();
         assertBothResultsInOrder();
+    }
+
+    @Test
+    void shouldOfferALargeResultOnlyAfterItsPredecessor() {
+        worker.callerTakesResults = false;
+        worker.after(1);
+        worker.protocol.onRunEnded(
+                worker.nowNs, SANDBOX, 0, TOKEN, true, new byte[PayloadLimits.INLINE + 1]);
+        worker.poll();
+        assertEquals(List.of(), responses());
+        worker.callerTakesResults = true;
+        worker.after(1).after(1);
+        assertEquals(List.of("result 10", "offer 10"), responses());
     }
 
     private void assertBothResultsInOrder() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.schemas.payload.BookingRefusedDecoder;
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.payload.ResultDecoder;
+import io.berth.schemas.payload.ResultOfferDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.payload.RunRefusedDecoder;
@@ -102,6 +103,8 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     final Random random;
     boolean balancerTakes = true;
     boolean callerTakes = true;
+    boolean callerTakesResults = true;
+    boolean callerTakesChunks;
 
     /** Callers that take no answer. */
     final Set<Long> deafCallers = new HashSet<>();
@@ -465,6 +468,11 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     }
 
     @Override
+    public boolean takesChunks(final long replyTo) {
+        return callerTakesChunks;
+    }
+
+    @Override
     public boolean sendToCaller(final long replyTo, final DirectBuffer message, final int length) {
         assertEquals(StructureCheck.OK, StructureCheck.payload().check(message, 0, length));
         if (!callerTakes || deafCallers.contains(replyTo)) {
@@ -473,12 +481,23 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
         final var header = new io.berth.schemas.payload.MessageHeaderDecoder().wrap(message, 0);
         switch (header.templateId()) {
             case ResultDecoder.TEMPLATE_ID -> {
+                if (!callerTakesResults) {
+                    return false;
+                }
                 final ResultDecoder result = new ResultDecoder();
                 result.wrapAndApplyHeader(message, 0, header);
                 replies.add(new Reply("result", result.token(), result.end()));
                 lastResult = new byte[length];
                 message.getBytes(0, lastResult);
             }
+            case ResultOfferDecoder.TEMPLATE_ID ->
+                    replies.add(
+                            new Reply(
+                                    "offer",
+                                    new ResultOfferDecoder()
+                                            .wrapAndApplyHeader(message, 0, header)
+                                            .token(),
+                                    null));
             case RunStatusDecoder.TEMPLATE_ID -> {
                 final RunStatusDecoder status = new RunStatusDecoder();
                 status.wrapAndApplyHeader(message, 0, header);
