@@ -17,19 +17,19 @@
 
   <modules>
     <module>sbe-schemas</module>
-    <module>media-driver</module>
-    <module>control</module>
-    <module>isolation</module>
+    <module>libraries/media-driver</module>
+    <module>libraries/control</module>
+    <module>libraries/isolation</module>
     <module>client</module>
-    <module>code-store</module>
+    <module>libraries/code-store</module>
     <module>cluster-node</module>
-    <module>function-api</module>
-    <module>event-client</module>
-    <module>http-routes</module>
-    <module>templates</module>
-    <module>worker</module>
-    <module>front-end</module>
-    <module>event-store</module>
+    <module>libraries/function-api</module>
+    <module>libraries/event-client</module>
+    <module>libraries/http-routes</module>
+    <module>libraries/templates</module>
+    <module>services/worker</module>
+    <module>services/front-end</module>
+    <module>services/event-store</module>
     <module>ops-scripts</module>
     <module>proof/history</module>
     <module>proof/simulation</module>
@@ -38,7 +38,7 @@
     <module>proof/fuzz-tests</module>
     <module>proof/brokers</module>
     <module>proof/system-tests</module>
-    <module>distribution</module>
+    <module>ops-scripts/distribution</module>
   </modules>
 
   <properties>

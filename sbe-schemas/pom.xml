@@ -22,7 +22,7 @@
       <resource><directory>src/main/resources</directory></resource>
       <!-- The contract, so that tests and checkers read its tables. -->
       <resource>
-        <directory>${project.basedir}/../docs/protocol</directory>
+        <directory>${project.basedir}/../docs/internals/protocol</directory>
         <includes><include>tables.md</include></includes>
         <targetPath>io/berth/contract</targetPath>
       </resource>

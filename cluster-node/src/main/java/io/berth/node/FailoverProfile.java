@@ -1,8 +1,9 @@
 package io.berth.node;
 
 /**
- * Presets for how quickly a dead leader is replaced, in milliseconds (docs/decisions/0013). A pause
- * longer than the heartbeat timeout causes a needless election.
+ * Presets for how quickly a dead leader is replaced, in milliseconds
+ * (docs/internals/decisions/0013). A pause longer than the heartbeat timeout causes a needless
+ * election.
  */
 public enum FailoverProfile {
     /** A new leader within about 0.7 s of a SIGKILL. */

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Section "Renewal" of {@code docs/protocol/bookings.md}. */
+/** Section "Renewal" of {@code docs/internals/protocol/bookings.md}. */
 class BookingRenewalTest {
     private Cell cell = Cell.started();
     private long function;

@@ -19,7 +19,7 @@ import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
 import org.junit.jupiter.api.Test;
 
-/** Section "Balancer" of {@code docs/protocol/bookings.md} without recalls. */
+/** Section "Balancer" of {@code docs/internals/protocol/bookings.md} without recalls. */
 class BookingRulesTest {
     private static final long PAYLOAD = 100;
 

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Section "Recall" of {@code docs/protocol/bookings.md}. */
+/** Section "Recall" of {@code docs/internals/protocol/bookings.md}. */
 class RecallRulesTest {
     private static final int BOTH = MAY_WAIT | MAY_BOOK;
     private static final long LONG_MS = 600_000;

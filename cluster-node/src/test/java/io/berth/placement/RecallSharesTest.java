@@ -18,7 +18,10 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The promises of {@code docs/spec/Shares.tla}, with clients that want all slots for ever. */
+/**
+ * The promises of {@code docs/internals/spec/Shares.tla}, with clients that want all slots for
+ * ever.
+ */
 class RecallSharesTest {
     private static final int REST = 2_000;
 

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the tables of {@code docs/protocol/tables.md}: each is marked by a comment {@code <!--
- * table: name -->} on the line before it. Strict: a blank cell, a row of another width, or a name
- * used twice is an error.
+ * Reads the tables of {@code docs/internals/protocol/tables.md}: each is marked by a comment {@code
+ * <!-- table: name -->} on the line before it. Strict: a blank cell, a row of another width, or a
+ * name used twice is an error.
  */
 public final class ContractTables {
     private static final String RESOURCE = "/io/berth/contract/tables.md";

@@ -1,2 +1,5 @@
-/** Reads the tables of {@code docs/protocol/tables.md} for the tests and checkers that use them. */
+/**
+ * Reads the tables of {@code docs/internals/protocol/tables.md} for the tests and checkers that use
+ * them.
+ */
 package io.berth.contract;

@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The certificate of a placement (rule 39): the first 16 bytes of an HMAC-SHA256 over 76
- * little-endian bytes; see "MAC" in docs/protocol/worker.md. Nodes compute it and workers verify
- * it; the key is never sent. Allocation-free and not thread-safe.
+ * little-endian bytes; see "MAC" in docs/internals/protocol/worker.md. Nodes compute it and workers
+ * verify it; the key is never sent. Allocation-free and not thread-safe.
  *
  * <p>HMAC (RFC 2104) is implemented here on the JDK's digest because {@code javax.crypto.Mac}
  * allocates on every call and every change of key, and nearly every placement changes the key.

@@ -30,7 +30,7 @@ class LinksTest {
     /** The documents that distribution.xml puts into the archive and the package. */
     private static final Pattern SHIPPED =
             Pattern.compile(
-                    "(docs|examples)(/.*)?|CONTRIBUTING.md|((client|sbe-schemas|worker)/)?README.md");
+                    "(docs|examples)(/.*)?|CONTRIBUTING.md|((client|sbe-schemas|services/worker)/)?README.md");
 
     @Test
     void shouldLeadSomewhereFromEveryPage() throws IOException, InterruptedException {
@@ -63,7 +63,7 @@ class LinksTest {
         for (final String file : RepositoryTidyTest.trackedFiles()) {
             classes.add(file.replaceAll(".*/|\\.java$", ""));
         }
-        final String map = Files.readString(ROOT.resolve("docs/architecture.md"));
+        final String map = Files.readString(ROOT.resolve("docs/design/architecture.md"));
         final List<String> named =
                 CLASS.matcher(map).results().map(name -> name.group(1)).distinct().toList();
         assertTrue(named.contains("IngressAdapter"), "nothing to look at");

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * That the models in docs/spec hang together: what a configuration names is in its module, every
- * mutant has a configuration that says what it violates, and the README tells of each. Whether they
- * hold is for TLC to say.
+ * That the models in docs/internals/spec hang together: what a configuration names is in its
+ * module, every mutant has a configuration that says what it violates, and the README tells of
+ * each. Whether they hold is for TLC to say.
  */
 class SpecificationTest {
-    private static final Path SPEC = Path.of("../docs/spec").toAbsolutePath().normalize();
+    private static final Path SPEC = Path.of("../docs/internals/spec").toAbsolutePath().normalize();
     private static final String MUTANTS = "mutants/";
     private static final Pattern ASSIGNMENT = Pattern.compile("^  (\\w+) = (.+)$");
     private static final Pattern VIOLATES = Pattern.compile("^\\\\\\* violates (\\w+)$");

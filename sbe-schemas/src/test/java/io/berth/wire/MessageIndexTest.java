@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The index in docs/protocol has every message of both schemas, with its number. */
+/** The index in docs/internals/protocol has every message of both schemas, with its number. */
 class MessageIndexTest {
-    private static final Path INDEX = Path.of("../docs/protocol/README.md");
+    private static final Path INDEX = Path.of("../docs/internals/protocol/README.md");
     private static final Pattern ENTRY = Pattern.compile("(?m)^\\| (\\d+) \\| \\[(\\w+)]");
 
     @Test

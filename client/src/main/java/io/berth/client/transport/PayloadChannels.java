@@ -6,9 +6,9 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.wire.PayloadLimits;
 
 /**
- * The Aeron channels between clients and workers ("Payload stream" in docs/protocol/client.md). A
- * worker's endpoint is an IP literal and a port for payloads. Its responses use a response channel
- * whose control port is the next higher one.
+ * The Aeron channels between clients and workers ("Payload stream" in
+ * docs/internals/protocol/client.md). A worker's endpoint is an IP literal and a port for payloads.
+ * Its responses use a response channel whose control port is the next higher one.
  */
 public final class PayloadChannels {
     /** The stream id for Run and ResultAck messages, from client to worker. */

@@ -11,7 +11,10 @@ import io.berth.schemas.protocol.RejectReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The table "Client" of docs/protocol/bookings.md, and the promises of calls under bookings. */
+/**
+ * The table "Client" of docs/internals/protocol/bookings.md, and the promises of calls under
+ * bookings.
+ */
 class BookedRunsTest {
     private static final String TO = " to=10.0.0.1:9000 payload=";
 

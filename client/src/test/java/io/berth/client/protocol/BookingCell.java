@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A small cell that grants bookings as docs/protocol/bookings.md says, with one function and a few
- * sandboxes. What client and workers say to each other is lost, doubled and late; what the balancer
- * says to the client is lost. Checks what each call is told.
+ * A small cell that grants bookings as docs/internals/protocol/bookings.md says, with one function
+ * and a few sandboxes. What client and workers say to each other is lost, doubled and late; what
+ * the balancer says to the client is lost. Checks what each call is told.
  */
 final class BookingCell extends DecodingOutput {
     private static final long BOOKED = BookingMark.of(30_000 * MS);

@@ -11,8 +11,8 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Workers with one slot each, as the section "Worker" of docs/protocol/bookings.md says. Checks
- * that no call begins twice.
+ * Workers with one slot each, as the section "Worker" of docs/internals/protocol/bookings.md says.
+ * Checks that no call begins twice.
  */
 final class BookingWorkers {
     private static final long IDLE_NS = 1_000 * MS;

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The tables of {@code docs/protocol/tables.md} against the state machine: one test for each cell.
+ * The tables of {@code docs/internals/protocol/tables.md} against the state machine: one test for
+ * each cell.
  */
 class ProtocolTableTest {
     @TestFactory

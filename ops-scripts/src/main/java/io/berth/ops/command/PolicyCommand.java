@@ -40,7 +40,7 @@ public final class PolicyCommand {
                 names = "--feature-level",
                 paramLabel = "N",
                 description = {
-                    "Raise the feature level. It takes effect with the next leader and cannot be lowered. docs/upgrading.md lists what each level adds.",
+                    "Raise the feature level. It takes effect with the next leader and cannot be lowered. docs/operate/upgrading.md lists what each level adds.",
                     "'berth cluster status' shows when it can be raised."
                 })
         private Integer featureLevel;

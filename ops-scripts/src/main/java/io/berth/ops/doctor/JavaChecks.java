@@ -34,7 +34,8 @@ final class JavaChecks {
     private static List<Finding> options(final Host host, final Wanted wanted) {
         final List<String> nodes = host.javaProcesses(MAIN_CLASS);
         if (nodes.isEmpty()) {
-            return List.of(Finding.ok("no node is running here; options: docs/low-latency.md"));
+            return List.of(
+                    Finding.ok("no node is running here; options: docs/operate/low-latency.md"));
         }
         final List<Finding> findings = new ArrayList<>();
         for (final String pid : nodes) {
@@ -65,7 +66,7 @@ final class JavaChecks {
                 missing.isEmpty(),
                 found,
                 String.join(", ", missing),
-                "options of its java command (docs/low-latency.md)");
+                "options of its java command (docs/operate/low-latency.md)");
     }
 
     private static void require(
@@ -140,6 +141,6 @@ final class JavaChecks {
                 loose.isEmpty() && shared.isEmpty(),
                 found,
                 "each on a dedicated, isolated CPU",
-                "bin/pin-node PID FIRST_CPU REST_CPUS (docs/low-latency.md)");
+                "bin/pin-node PID FIRST_CPU REST_CPUS (docs/operate/low-latency.md)");
     }
 }

@@ -117,7 +117,7 @@ public final class WorkerChecks {
                             Level.FAIL,
                             none.getMessage(),
                             "a launcher that works",
-                            "docs/isolation.md"));
+                            "docs/operate/isolation.md"));
         }
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The arrows of docs/architecture.md: they go one way, and what is pure stays pure. */
+/** The arrows of docs/design/architecture.md: they go one way, and what is pure stays pure. */
 @Tag("long")
 @Tag("concurrent")
 class LayersTest {

@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of a cell whose operator has its addresses and a key, as docs/recovery.md tells it.
- * Local clusters stand for the hosts: they start processes, and no command gets their directories.
+ * The life of a cell whose operator has its addresses and a key, as docs/operate/recovery.md tells
+ * it. Local clusters stand for the hosts: they start processes, and no command gets their
+ * directories.
  */
 @Tag("long")
 @Tag("waiting")

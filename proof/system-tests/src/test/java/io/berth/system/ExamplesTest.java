@@ -217,9 +217,9 @@ class ExamplesTest {
                 Files.createDirectories(repository.resolve("io/berth/function-api/" + version));
         Files.copy(ROOT.resolve("pom.xml"), parent.resolve("berth-" + version + ".pom"));
         Files.copy(
-                ROOT.resolve("function-api/pom.xml"),
+                ROOT.resolve("libraries/function-api/pom.xml"),
                 api.resolve("function-api-" + version + ".pom"));
-        new SourceTree(ROOT.resolve("function-api/target/classes"))
+        new SourceTree(ROOT.resolve("libraries/function-api/target/classes"))
                 .pack(api.resolve("function-api-" + version + ".jar"));
         return repository;
     }

@@ -49,7 +49,7 @@ class TutorialTest {
         assumeTrue(Files.exists(ROOT.resolve("node_modules/ms")), "npm ci has not been run");
         writePrograms();
         Files.createSymbolicLink(dir.resolve("examples"), ROOT.resolve("examples"));
-        final String page = Files.readString(ROOT.resolve("docs/tutorial.md"));
+        final String page = Files.readString(ROOT.resolve("docs/start/tutorial.md"));
         final StringBuilder script = new StringBuilder("set -euo pipefail\n");
         final Map<Path, String> expected = new LinkedHashMap<>();
         Path output = null;

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code docs/upgrading.md} from the newest release, with every kind of process and under
- * traffic.
+ * Follows {@code docs/operate/upgrading.md} from the newest release, with every kind of process and
+ * under traffic.
  */
 @Tag("long")
 @Timeout(900)

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
                     + " largest fleet it also reports the size of the state, and the slowest log"
                     + " entries during bursts of events (storms). Run it on an otherwise idle"
                     + " machine; cpu ns/op is CPU time, which other programs disturb less. See"
-                    + " docs/benchmarks.md for the cases."
+                    + " docs/reference/benchmarks.md for the cases."
         })
 public final class BenchHeartCommand extends ReportingCommand {
     private static final String SIZES = "1000,10000,100000,1000000";

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Injects faults into a cluster of real processes, and checks Berth's guarantees.",
             "Each drill starts its own local cluster, injects a fault under load, and cleans up.",
-            "See docs/failure-modes.md for each fault's effects and how to respond to it.",
+            "See docs/design/failure-modes.md for each fault's effects and how to respond to it.",
             "Exits with 1 if a guarantee is violated. Drills that cannot run here are skipped."
         })
 public final class DrillCommand extends ReportingCommand implements ProofCommand {

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
                     + " inject a fault. Equal states are explored once. A violation is printed"
                     + " with the shortest sequence of choices that causes it, which --path"
                     + " replays. Ctrl-C stops and prints the results so far. See"
-                    + " docs/correctness.md for the checks and their coverage."
+                    + " docs/internals/correctness.md for the checks and their coverage."
         })
 public final class ExploreCommand extends ReportingCommand implements ProofCommand {
     private static final int MAX_DEPTH = 1_000;

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "Runs the real state machine and the real client and worker protocols on a simulated"
                     + " log, network and clock, and checks every log entry. A failing seed is"
                     + " minimised to a short history for --replay. Ctrl-C stops and prints the"
-                    + " summary so far. See docs/simulation.md for the checks."
+                    + " summary so far. See docs/internals/simulation.md for the checks."
         })
 public final class SimulateFaultsCommand extends ReportingCommand implements ProofCommand {
     private static final int MAX_ENTRIES = 100_000_000;

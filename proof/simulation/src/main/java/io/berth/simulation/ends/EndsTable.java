@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The table in {@code docs/protocol/tables.md} that defines which outcomes of a call are compatible
- * with which outcomes of its last request in the Raft log (rule 15). Immutable.
+ * The table in {@code docs/internals/protocol/tables.md} that defines which outcomes of a call are
+ * compatible with which outcomes of its last request in the Raft log (rule 15). Immutable.
  */
 public final class EndsTable {
     private final Map<ClientEndKind, Map<LoggedEnd, String>> cells =

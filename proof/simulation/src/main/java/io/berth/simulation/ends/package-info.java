@@ -1,2 +1,5 @@
-/** Reads from {@code docs/protocol/tables.md} which caller and Raft log outcomes are compatible. */
+/**
+ * Reads from {@code docs/internals/protocol/tables.md} which caller and Raft log outcomes are
+ * compatible.
+ */
 package io.berth.simulation.ends;

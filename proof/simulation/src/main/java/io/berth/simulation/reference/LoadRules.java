@@ -4,9 +4,9 @@ import static io.berth.simulation.VirtualTime.MS;
 import static io.berth.simulation.VirtualTime.SECOND;
 
 /**
- * The constants of docs/protocol/load.md, for the reference model and the checkers. They are
- * duplicated from the production code on purpose, so that a change there is detected. CPU amounts
- * are in millicores, and ratios in thousandths.
+ * The constants of docs/internals/protocol/load.md, for the reference model and the checkers. They
+ * are duplicated from the production code on purpose, so that a change there is detected. CPU
+ * amounts are in millicores, and ratios in thousandths.
  */
 public final class LoadRules {
     /** The feature level from which these rules apply. */

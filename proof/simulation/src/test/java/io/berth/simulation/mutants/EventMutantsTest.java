@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class EventMutantsTest {
     private static final int SEEDS = 40;
-    private static final Path SOURCES = Path.of("event-store/src/main/java/io/berth/events");
+    private static final Path SOURCES =
+            Path.of("services/event-store/src/main/java/io/berth/events");
     private static final MutantCompiler COMPILER = new MutantCompiler();
 
     @ParameterizedTest

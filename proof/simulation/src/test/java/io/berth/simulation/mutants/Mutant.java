@@ -28,7 +28,16 @@ record Mutant(
     private static final Path CLIENT =
             Path.of("client", "src", "main", "java", "io", "berth", "client", "protocol");
     private static final Path WORKER =
-            Path.of("worker", "src", "main", "java", "io", "berth", "worker", "protocol");
+            Path.of(
+                    "services",
+                    "worker",
+                    "src",
+                    "main",
+                    "java",
+                    "io",
+                    "berth",
+                    "worker",
+                    "protocol");
 
     /** A mistake in a class of the state machine. */
     static Mutant ofHeart(

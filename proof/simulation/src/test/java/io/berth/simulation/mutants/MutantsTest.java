@@ -129,7 +129,8 @@ class MutantsTest {
 
     @Test
     void shouldPlantEachMutantOfTheSpecificationsOfBookings() throws IOException {
-        final Path folder = Path.of(System.getProperty("basedir", "."), "../../docs/spec/mutants");
+        final Path folder =
+                Path.of(System.getProperty("basedir", "."), "../../docs/internals/spec/mutants");
         try (Stream<Path> files = Files.list(folder)) {
             assertEquals(
                     files.map(file -> file.getFileName().toString().split("[-.]"))

@@ -1,5 +1,0 @@
-/**
- * Runs function processes isolated from the worker and from each other. Start reading at {@link
- * io.berth.isolation.Launcher}; docs/isolation.md describes what a function can see and use.
- */
-package io.berth.isolation;

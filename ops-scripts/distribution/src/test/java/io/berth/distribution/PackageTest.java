@@ -1,0 +1,99 @@
+package io.berth.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the tools of Debian, systemd and Prometheus say of the package. */
+@Tag("long")
+class PackageTest {
+    @TempDir private Path directory;
+
+    @Test
+    void shouldPassLintianWithoutAWarning() throws Exception {
+        Installation.assumePrograms("lintian");
+        try (Installation host = new Installation(directory)) {
+            host.run(0, "lintian", "--fail-on", "error,warning", Installation.DEB.toString());
+        }
+    }
+
+    @Test
+    void shouldHaveUnitsThatSystemdAcceptsWithTheirProgram() throws Exception {
+        Installation.assumePrograms("systemd-analyze");
+        try (Installation host = new Installation(directory)) {
+            final String verify =
+                    "systemd-analyze verify --root=\"$PWD\" --recursive-errors=no lib/systemd/system/berth-node.service lib/systemd/system/berth-worker.service lib/systemd/system/berth-front-end.service lib/systemd/system/berth-events.service";
+            assertEquals("", host.type(0, verify));
+            Files.delete(directory.resolve("usr/bin/berth-service"));
+            assertTrue(host.type(1, verify).contains("berth-service"));
+        }
+    }
+
+    @Test
+    void shouldFireEachAlertWhereItIsDueAndNowhereElse() throws Exception {
+        Installation.assumePrograms("promtool");
+        final Path tests = Path.of("src/test/resources/alerts-test.yml").toAbsolutePath();
+        try (Installation host = new Installation(directory)) {
+            host.run(0, "promtool", "test", "rules", tests.toString());
+        }
+        assertEquals(
+                alerts(directory.resolve("usr/share/berth/monitoring/alerts.yml")), alerts(tests));
+        assertEquals(
+                alerts(tests),
+                alerts(directory.resolve("usr/share/doc/berth/docs/operate/monitoring.md")));
+    }
+
+    private static Set<String> alerts(final Path file) throws IOException {
+        return Pattern.compile("Berth[A-Z]\\w+")
+                .matcher(Files.readString(file))
+                .results()
+                .map(found -> found.group())
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void shouldShipThePagesAndExamplesThatTheManualLinksTo() throws Exception {
+        try (Installation host = new Installation(directory)) {
+            host.type(
+                    0,
+                    "cd usr/share/doc/berth && ls README.md CONTRIBUTING.md docs/start/tutorial.md"
+                            + " client/README.md sbe-schemas/README.md services/worker/README.md"
+                            + " examples/README.md && test -x examples/shell/bootstrap");
+        }
+    }
+
+    @Test
+    void shouldNotStartAgainWhatHasNoSettings() throws Exception {
+        try (Installation host = new Installation(directory)) {
+            assertTrue(
+                    host.type(2, "berth-service --keep-running node none.properties")
+                            .contains("none.properties does not exist"));
+        }
+    }
+
+    @Test
+    void shouldReadSettingsFromAPathWithAccentsWithoutALocale() throws Exception {
+        try (Installation host = new Installation(directory)) {
+            // The shell creates and removes the file, because this JVM may have no locale either.
+            final String output =
+                    host.type(
+                            2,
+                            """
+        file=$(printf 'caf\\303\\251')
+        trap 'rm "$file"' EXIT
+        echo 'berth.worker.name=two words' >"$file"
+        env -u LANG -u LC_ALL -u LC_CTYPE berth-service worker "$file"
+        """);
+            assertTrue(output.contains("berth.worker.name=two words"), output);
+        }
+    }
+}

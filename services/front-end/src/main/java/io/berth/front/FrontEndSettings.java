@@ -1,0 +1,227 @@
+package io.berth.front;
+
+import io.berth.client.InvokeClientContext;
+import io.berth.client.InvokeOptions;
+import io.berth.client.protocol.ClientSettings;
+import io.berth.client.warmup.WarmUpSettings;
+import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
+import io.berth.config.ProcessProperties;
+import io.berth.front.access.AccessKeys;
+import io.berth.front.host.HostAssignments;
+import io.berth.front.host.Hosts;
+import io.berth.front.http.HttpLimits;
+import io.berth.front.trace.TraceSettings;
+import io.berth.metrics.HttpAddress;
+import io.berth.routes.HostNames;
+import io.berth.wire.Identity;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The settings of a front end; docs/operate/front-end.md lists their keys.
+ *
+ * @param keyFile the key for the cluster, or null to search the clients' default locations.
+ * @param accessKeys the callers' access keys, or null to serve only loopback without keys.
+ * @param calls the options, such as timeouts, that apply to every call.
+ * @param drainNs how long open requests may take to finish after SIGTERM.
+ * @param tlsCertificate the certificate file, or null to serve plain HTTP.
+ * @param tlsKey the private key file; defaults to the certificate file.
+ * @param accessLog the access log file, or null for none.
+ * @param tracing which calls are traced, and where their spans go.
+ * @param hosts the domains and custom hosts of sites and function URLs.
+ * @param tlsDirectory the directory of those hosts' certificates, or null for none.
+ */
+public record FrontEndSettings(
+        InetSocketAddress address,
+        String ingress,
+        Path keyFile,
+        AccessKeys accessKeys,
+        HttpLimits limits,
+        InvokeOptions calls,
+        long drainNs,
+        Path tlsCertificate,
+        Path tlsKey,
+        Path accessLog,
+        long accessLogBytes,
+        TraceSettings tracing,
+        Hosts hosts,
+        Path tlsDirectory,
+        WarmUpSettings warmUp,
+        boolean pipelining) {
+    public static final String INGRESS = "berth.cluster.ingress";
+    public static final String KEY = "berth.front.key";
+    public static final String ACCESS_KEYS = "berth.front.access.keys";
+    public static final String DRAIN = "berth.front.drain";
+    public static final String TLS_CERTIFICATE = "berth.front.tls.certificate";
+    public static final String TLS_KEY = "berth.front.tls.key";
+    public static final String TLS_DIRECTORY = "berth.front.tls.directory";
+    public static final String DOMAIN = "berth.front.domain";
+    public static final String API_HOSTS = "berth.front.api.hosts";
+    public static final String HOSTS = "berth.front.hosts";
+    public static final String ACCESS_LOG = "berth.front.access.log";
+    public static final int DEFAULT_PORT = 9_000;
+
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long DAY = TimeUnit.DAYS.toNanos(1);
+
+    private enum Switch {
+        OFF,
+        ON
+    }
+
+    private enum AtLimit {
+        REFUSE,
+        WAIT
+    }
+
+    /**
+     * @throws ConfigurationException with a one-line message about the first invalid value.
+     */
+    public static FrontEndSettings load(final Path file, final Consumer<String> warnings) {
+        final ProcessProperties properties = ProcessProperties.load(file);
+        final Path accessKeys = properties.path(ACCESS_KEYS);
+        final Path tlsKey = properties.path(TLS_KEY);
+        final Path tlsDirectory = properties.path(TLS_DIRECTORY);
+        if (tlsDirectory != null && !Files.isDirectory(tlsDirectory)) {
+            throw ProcessProperties.bad(
+                    TLS_DIRECTORY, tlsDirectory.toString(), "a directory of certificates");
+        }
+        final Path certificate =
+                tlsKey == null && tlsDirectory == null
+                        ? properties.path(TLS_CERTIFICATE)
+                        : properties.requiredPath(
+                                TLS_CERTIFICATE,
+                                "the PEM file of the certificate for "
+                                        + (tlsKey == null ? "the API's host" : TLS_KEY));
+        final FrontEndSettings settings =
+                new FrontEndSettings(
+                        address(properties),
+                        ingress(properties),
+                        keyFile(properties),
+                        accessKeys == null ? null : new AccessKeys(accessKeys),
+                        new HttpLimits(
+                                properties.number(
+                                        "berth.front.max.connections",
+                                        ClientSettings.MAX_SLOTS,
+                                        1,
+                                        1_000_000),
+                                properties.size(
+                                        "berth.front.body.memory",
+                                        Runtime.getRuntime().maxMemory() / 3,
+                                        1 << 20,
+                                        1L << 40),
+                                properties.durationNs(
+                                        "berth.front.idle.timeout", 120 * SECOND, SECOND, DAY)),
+                        calls(properties),
+                        properties.durationNs(DRAIN, 60 * SECOND, 0, DAY),
+                        certificate,
+                        tlsKey == null ? certificate : tlsKey,
+                        properties.path(ACCESS_LOG),
+                        properties.size(
+                                "berth.front.access.log.size", 256 << 20, 1 << 20, 1L << 40),
+                        TraceSettings.read(properties),
+                        hosts(properties),
+                        tlsDirectory,
+                        WarmUpSettings.read(properties, Duration.ofSeconds(15)),
+                        properties.choice(InvokeClientContext.PIPELINING, Switch.class, Switch.ON)
+                                == Switch.ON);
+        properties.refuseUnknown("berth.");
+        properties.warnings().forEach(warnings);
+        if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {
+            throw ProcessProperties.bad(
+                    HttpAddress.KEY,
+                    properties.text(HttpAddress.KEY),
+                    "a loopback address, because " + ACCESS_KEYS + " is not set");
+        }
+        return settings;
+    }
+
+    private static Hosts hosts(final ProcessProperties properties) {
+        final Path file = properties.path(HOSTS);
+        return new Hosts(
+                names(properties, DOMAIN),
+                names(properties, API_HOSTS),
+                file == null ? null : new HostAssignments(file));
+    }
+
+    private static List<String> names(final ProcessProperties properties, final String key) {
+        final String text = properties.text(key, "");
+        try {
+            return Stream.of(text.split("[,\\s]+"))
+                    .filter(one -> !one.isEmpty())
+                    .map(
+                            one ->
+                                    HostNames.normalized(
+                                            key.equals(DOMAIN)
+                                                    ? one.replaceFirst("^(\\*?\\.)+", "")
+                                                    : one))
+                    .toList();
+        } catch (final IllegalArgumentException ex) {
+            throw ProcessProperties.bad(
+                    key, text, "DNS names such as berth.example.com, without a port");
+        }
+    }
+
+    private static InetSocketAddress address(final ProcessProperties properties) {
+        final InetSocketAddress named = HttpAddress.read(properties);
+        final InetSocketAddress address =
+                named == null
+                        ? new InetSocketAddress("127.0.0.1", DEFAULT_PORT)
+                        : new InetSocketAddress(named.getHostString(), named.getPort());
+        if (address.isUnresolved()) {
+            throw ProcessProperties.bad(
+                    HttpAddress.KEY, properties.text(HttpAddress.KEY), "an address of this host");
+        }
+        return address;
+    }
+
+    private static String ingress(final ProcessProperties properties) {
+        final String text =
+                properties.requiredText(INGRESS, "the nodes, as 0=host:port,1=host:port,…");
+        try {
+            return IngressEndpoints.parse(text);
+        } catch (final IllegalArgumentException ex) {
+            throw new ConfigurationException(INGRESS + ": " + ex.getMessage());
+        }
+    }
+
+    private static Path keyFile(final ProcessProperties properties) {
+        final Path file = properties.path(KEY);
+        try {
+            if (file != null) {
+                Identity.load(file);
+            }
+            return file;
+        } catch (final IllegalArgumentException ex) {
+            throw new ConfigurationException(KEY + ": " + ex.getMessage());
+        }
+    }
+
+    private static InvokeOptions calls(final ProcessProperties properties) {
+        final long callNs =
+                properties.durationNs("berth.front.call.timeout", 16 * 60 * SECOND, SECOND, DAY);
+        // The default rejects a waiting call before the Java SDK's 30 s read timeout expires.
+        final long beginNs =
+                properties.durationNs("berth.front.begin.timeout", 25 * SECOND, SECOND / 10, DAY);
+        return InvokeOptions.defaults()
+                .withDeadline(Duration.ofNanos(callNs))
+                .withBeginWithin(Duration.ofNanos(Math.min(beginNs, callNs)))
+                .withMayWait(
+                        properties.choice("berth.front.at.limit", AtLimit.class, AtLimit.REFUSE)
+                                == AtLimit.WAIT);
+    }
+
+    /** Returns the front end's URL, such as {@code http://127.0.0.1:9000}. */
+    public String url() {
+        return (tlsCertificate == null ? "http://" : "https://")
+                + NetUtil.toSocketAddressString(address.getHostString(), address.getPort());
+    }
+}

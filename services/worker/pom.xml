@@ -1,0 +1,40 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.berth</groupId>
+    <artifactId>berth</artifactId>
+    <version>0.4.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>worker</artifactId>
+
+  <dependencies>
+    <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
+    <!-- HTTP with many waiting connections on one thread, and with trailers. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>isolation</artifactId></dependency>
+    <!-- Runs Java functions that were written for Lambda, in their sandboxes; the worker only copies its jars. -->
+    <dependency>
+      <groupId>com.amazonaws</groupId><artifactId>aws-lambda-java-runtime-interface-client</artifactId><version>2.10.1</version>
+      <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>annotations</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive><manifest><mainClass>io.berth.worker.BerthWorker</mainClass></manifest></archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
