@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.ResourceBundle;
 import java.util.regex.Pattern;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -23,6 +24,10 @@ final class Manual {
     private static final Pattern PATH = Pattern.compile("(/[\\w-]+)+\\.(md|svg|png)");
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
+    private static final List<String> FOLDERS =
+            List.of("start", "develop", "operate", "reference", "design", "internals");
+    private static final ResourceBundle RENAMED =
+            ResourceBundle.getBundle("io.berth.front.page.renamed-pages");
     private static final String FRAME =
             """
             <!doctype html>
@@ -42,6 +47,16 @@ final class Manual {
 
     /** Returns the page or picture with this path below {@code docs}, which starts with a slash. */
     static Response get(final String path) {
+        final String name = RENAMED.containsKey(path) ? RENAMED.getString(path) : path;
+        // Release 0.3 had no folders, and its links must keep working.
+        for (final String folder : FOLDERS) {
+            if (read('/' + folder + name) != null) {
+                return Response.empty(301)
+                        .header(
+                                "Location",
+                                "../".repeat(path.split("/").length - 2) + folder + name);
+            }
+        }
         final byte[] content = read(path);
         if (content == null) {
             throw LambdaError.notFound(
