@@ -16,6 +16,8 @@
   </licenses>
 
   <modules>
+    <module>libraries/common</module>
+    <module>proof/support</module>
     <module>sbe-schemas</module>
     <module>libraries/media-driver</module>
     <module>libraries/control</module>
@@ -99,6 +101,8 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>control</artifactId><version>${project.version}</version></dependency>

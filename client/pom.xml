@@ -14,5 +14,6 @@
     <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

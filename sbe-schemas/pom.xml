@@ -15,18 +15,10 @@
 
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>common</artifactId></dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <!-- The contract, so that tests and checkers read its tables. -->
-      <resource>
-        <directory>${project.basedir}/../docs/internals/protocol</directory>
-        <includes><include>tables.md</include></includes>
-        <targetPath>io/berth/contract</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -15,5 +15,6 @@
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
     <!-- Requests, log entries and rows: records without a schema compiler, and payloads without Base64. -->
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
+    <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron.version}</version><optional>true</optional></dependency>
   </dependencies>
 </project>

@@ -11,7 +11,7 @@
   <artifactId>isolation</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>common</artifactId></dependency>
     <!-- Serves a socket that was made in another network namespace, which the JDK can't. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>

@@ -11,9 +11,10 @@
   <artifactId>templates</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId></dependency>
     <!-- Templates: its parser gives tags, aliases and line numbers, and creates no objects. -->
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.2</version></dependency>
+    <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron.version}</version></dependency>
   </dependencies>
 </project>

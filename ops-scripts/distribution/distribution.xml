@@ -67,6 +67,7 @@
       <scope>runtime</scope>
       <excludes>
         <exclude>io.berth:history</exclude>
+        <exclude>io.berth:support</exclude>
         <exclude>io.berth:simulation</exclude>
         <exclude>io.berth:benchmarks</exclude>
         <exclude>io.berth:drills</exclude>
@@ -87,6 +88,7 @@
       <scope>runtime</scope>
       <includes>
         <include>io.berth:history</include>
+        <include>io.berth:support</include>
         <include>io.berth:simulation</include>
         <include>io.berth:benchmarks</include>
         <include>io.berth:drills</include>

@@ -17,6 +17,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId></dependency>
   </dependencies>
 
   <build>

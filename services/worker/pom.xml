@@ -25,6 +25,7 @@
       <exclusions><exclusion><groupId>software.amazon.awssdk</groupId><artifactId>annotations</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -31,7 +31,7 @@ class OrdinaryUserTest {
         final List<String> copies = new ArrayList<>();
         for (final String entry : System.getProperty("java.class.path").split(":")) {
             if (entry.matches(
-                            ".*/((isolation|sbe-schemas)/target/|(sbe-schemas|netty|jackson|junit|opentest4j)-)[^/]*")
+                            ".*/((isolation|common)/target/|(common|netty|jackson|junit|opentest4j)-)[^/]*")
                     && Files.exists(Path.of(entry))) {
                 copies.add(directory + "/" + copies.size());
                 Programs.run(List.of("cp", "-rL", entry, copies.get(copies.size() - 1)), "");

@@ -3,7 +3,7 @@ package io.berth.ops.apps;
 import io.berth.events.Outcome;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
-import io.berth.events.dispatch.Timetable;
+import io.berth.events.timetable.Timetable;
 import io.berth.ops.CheckFailed;
 import io.berth.ops.events.EventReports;
 import java.io.IOException;

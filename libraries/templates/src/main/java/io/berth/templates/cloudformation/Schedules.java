@@ -1,7 +1,7 @@
 package io.berth.templates.cloudformation;
 
 import io.berth.events.Schedule;
-import io.berth.events.dispatch.Timetable;
+import io.berth.events.timetable.Timetable;
 import io.berth.templates.MissingValue;
 import io.berth.templates.document.Node;
 import java.time.DateTimeException;

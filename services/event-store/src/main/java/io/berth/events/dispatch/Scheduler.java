@@ -4,6 +4,7 @@ import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.state.Command;
 import io.berth.events.state.EventView;
+import io.berth.events.timetable.Timetable;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

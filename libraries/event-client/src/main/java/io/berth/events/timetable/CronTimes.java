@@ -1,4 +1,4 @@
-package io.berth.events.dispatch;
+package io.berth.events.timetable;
 
 import com.cronutils.model.Cron;
 import com.cronutils.model.definition.CronDefinitionBuilder;

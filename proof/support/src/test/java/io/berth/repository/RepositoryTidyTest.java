@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("concurrent")
 class RepositoryTidyTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final long MAX_BYTES = 500_000;
 
     /** Made by others and kept as they are. */

@@ -1,4 +1,4 @@
-package io.berth.events.dispatch;
+package io.berth.events.timetable;
 
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;

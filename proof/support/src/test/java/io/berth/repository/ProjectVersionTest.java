@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Commands and Maven coordinates that readers copy name the version that the build produces. */
 class ProjectVersionTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern PROJECT_VERSION =
             Pattern.compile("(?m)^  <version>(.+)</version>");
 

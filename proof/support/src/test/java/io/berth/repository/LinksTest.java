@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What pages point to is there: files, headings, and the classes that the map of the code names.
  */
 class LinksTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern CODE = Pattern.compile("(?ms)^\\s*```.*?^\\s*```$|`[^`\n]*`");
     private static final Pattern LINK =
             Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");

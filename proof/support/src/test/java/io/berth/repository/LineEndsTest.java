@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A script with carriage returns does not start, so git must write none, however it is set. */
 class LineEndsTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final List<String> SCRIPTS = List.of("ops-scripts/berth", "mvnw", ".ci/run");
 
     @TempDir private Path checkout;

@@ -38,7 +38,7 @@ class LintTest {
     private void check(final String tool) throws Exception {
         final Path output = directory.resolve("output");
         final Process lint =
-                new ProcessBuilder("bash", "../config/lint", tool)
+                new ProcessBuilder("bash", "../../config/lint", tool)
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();

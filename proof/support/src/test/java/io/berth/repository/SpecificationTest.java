@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
  * each. Whether they hold is for TLC to say.
  */
 class SpecificationTest {
-    private static final Path SPEC = Path.of("../docs/internals/spec").toAbsolutePath().normalize();
+    private static final Path SPEC =
+            Path.of("../../docs/internals/spec").toAbsolutePath().normalize();
     private static final String MUTANTS = "mutants/";
     private static final Pattern ASSIGNMENT = Pattern.compile("^  (\\w+) = (.+)$");
     private static final Pattern VIOLATES = Pattern.compile("^\\\\\\* violates (\\w+)$");

@@ -1,4 +1,4 @@
-package io.berth.events.dispatch;
+package io.berth.events.timetable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
