@@ -22,7 +22,7 @@ import io.berth.cluster.PlacementClusteredService;
 import io.berth.cluster.ServiceProgress;
 import io.berth.cluster.ServiceWindow;
 import io.berth.cluster.SessionLimits;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.access.IngressGuard;
 import io.berth.node.access.NodeAccess;
 import io.berth.node.access.SessionAuthenticator;

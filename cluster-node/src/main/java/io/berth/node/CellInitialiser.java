@@ -3,7 +3,7 @@ package io.berth.node;
 import io.aeron.cluster.client.AeronCluster;
 import io.berth.cluster.InitialiseCellMessage;
 import io.berth.cluster.ServiceCounters;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.access.NodeAccess;
 import io.berth.node.access.NodeSession;
 import io.berth.wire.Grant;

@@ -2,6 +2,9 @@ package io.berth.ops;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.apps.AppsCommand;
 import io.berth.ops.apps.DeployCommand;
 import io.berth.ops.command.AuditCommand;
@@ -31,7 +34,6 @@ import io.berth.ops.events.MappingsCommand;
 import io.berth.ops.events.SchedulesCommand;
 import io.berth.ops.events.UsageCommand;
 import io.berth.ops.layers.LayersCommand;
-import io.berth.ops.output.Errors;
 import io.berth.ops.routes.RoutesCommand;
 import io.berth.transport.DriverStartException;
 import java.io.PrintStream;
@@ -169,7 +171,7 @@ public final class BerthCommand {
             err.println("berth: " + Errors.reason(failure));
             return WRONG_USE;
         }
-        if (failure instanceof CheckFailed || failure instanceof DriverStartException) {
+        if (failure instanceof Failure || failure instanceof DriverStartException) {
             err.println("berth: " + Errors.reason(failure));
             return FAILED;
         }

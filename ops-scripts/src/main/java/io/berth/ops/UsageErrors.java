@@ -1,6 +1,6 @@
 package io.berth.ops;
 
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.routes.RoutesCommand;
 import java.util.ArrayList;

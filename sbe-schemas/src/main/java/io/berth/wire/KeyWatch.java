@@ -1,6 +1,6 @@
 package io.berth.wire;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import java.util.function.Consumer;
 
 /** A background thread that reloads a key file when it changes. */

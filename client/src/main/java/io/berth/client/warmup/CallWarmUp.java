@@ -1,6 +1,6 @@
 package io.berth.client.warmup;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.transport.DriverDirectory;
 import java.io.IOException;
 import java.nio.file.Path;

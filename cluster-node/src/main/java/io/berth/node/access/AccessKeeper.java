@@ -3,7 +3,7 @@ package io.berth.node.access;
 import io.aeron.cluster.client.AeronCluster;
 import io.berth.cluster.AccessView;
 import io.berth.cluster.ServiceCounters;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.BerthNode;
 import io.berth.node.NodeOperations;
 import io.berth.wire.AccessList;

@@ -2,7 +2,7 @@ package io.berth.node.access;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.media.UdpChannel;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.MemberEndpoints;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeLocks;

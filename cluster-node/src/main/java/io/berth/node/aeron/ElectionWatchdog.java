@@ -1,6 +1,6 @@
 package io.berth.node.aeron;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.BerthNode;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStatus;

@@ -1,6 +1,6 @@
 package io.berth.node.repair;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.ControlRequest;

@@ -2,7 +2,7 @@ package io.berth.node.repair;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.berth.cluster.ServiceCounters;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.BerthNode;
 import io.berth.node.NodeOperations;
 import io.berth.node.access.NodeAccess;

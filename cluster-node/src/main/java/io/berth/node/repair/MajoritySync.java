@@ -1,7 +1,7 @@
 package io.berth.node.repair;
 
 import io.berth.cluster.Durability;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.node.BerthNode;

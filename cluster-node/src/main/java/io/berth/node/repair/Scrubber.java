@@ -2,7 +2,7 @@ package io.berth.node.repair;
 
 import io.berth.code.CodeStore;
 import io.berth.code.FileTrees;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.BerthNode;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Scrub;

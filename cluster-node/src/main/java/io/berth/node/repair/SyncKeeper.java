@@ -1,7 +1,7 @@
 package io.berth.node.repair;
 
 import io.berth.cluster.Durability;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.BerthNode;
 import io.berth.node.NodeOperations;
 import io.berth.node.disk.DamageException;

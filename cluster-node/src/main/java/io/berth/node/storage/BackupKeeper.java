@@ -3,7 +3,7 @@ package io.berth.node.storage;
 import io.aeron.cluster.service.Cluster;
 import io.berth.cluster.Failures;
 import io.berth.cluster.NodeStorage;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.BerthNode;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeLocks;

@@ -4,7 +4,7 @@ import io.berth.cluster.Failures;
 import io.berth.code.CodeClient;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.Sha256;
 import io.berth.node.BerthNode;
 import io.berth.node.NodeConfiguration;

@@ -3,7 +3,7 @@ package io.berth.node.storage;
 import io.aeron.exceptions.AeronException;
 import io.berth.cluster.Failures;
 import io.berth.cluster.NodeStorage.Level;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.node.BerthNode;
 import io.berth.node.MemberEndpoints;
 import io.berth.node.NodeConfiguration;

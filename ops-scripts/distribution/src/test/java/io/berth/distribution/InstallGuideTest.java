@@ -4,7 +4,7 @@ import static io.berth.distribution.Installation.assertHas;
 import static io.berth.distribution.Installation.find;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,9 +6,9 @@ import io.berth.code.CodeClient;
 import io.berth.code.LayerCatalog;
 import io.berth.code.Manifest;
 import io.berth.code.TenantStorage;
+import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.front.control.StoredNotes;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.ConnectOptions;
@@ -55,7 +55,7 @@ final class AppCluster implements AutoCloseable {
         layers = new LayerCatalog(storage);
         sites = new SiteCatalog(storage);
         if (!storage.hasDocuments()) {
-            throw new CheckFailed(TenantStorage.needDocuments("applications"));
+            throw new Failure(TenantStorage.needDocuments("applications"));
         }
     }
 

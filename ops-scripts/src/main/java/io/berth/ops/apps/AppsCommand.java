@@ -1,6 +1,6 @@
 package io.berth.ops.apps;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.Subcommands;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.HostOptions;
@@ -98,7 +98,7 @@ public final class AppsCommand {
             name = name.strip();
             final AppRecord record = cluster.apps.read(name);
             if (record.equals(AppRecord.NONE)) {
-                throw new CheckFailed(
+                throw new Failure(
                         "tenant %s has no application %s; see 'berth apps list'"
                                 .formatted(tenant(), name));
             }
@@ -124,7 +124,7 @@ public final class AppsCommand {
                                     .load(next)
                                     .orElseThrow(
                                             () ->
-                                                    new CheckFailed(
+                                                    new Failure(
                                                             "the file of release "
                                                                     + next.number()
                                                                     + " is damaged: deploy its template again"));
@@ -225,7 +225,7 @@ public final class AppsCommand {
             final AppRecord.Entry next =
                     record.holder() == null ? record.previous() : record.current();
             if (next == null) {
-                throw new CheckFailed(
+                throw new Failure(
                         "application %s has no earlier release: deploy it again, or remove it with 'berth apps delete %1$s'"
                                 .formatted(name));
             }

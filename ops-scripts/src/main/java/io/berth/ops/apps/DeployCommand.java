@@ -1,7 +1,7 @@
 package io.berth.ops.apps;
 
+import io.berth.errors.UserError;
 import io.berth.ops.Output;
-import io.berth.ops.UserError;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;

@@ -1,12 +1,12 @@
 package io.berth.ops.apps;
 
 import io.berth.code.Manifest;
+import io.berth.errors.Failure;
 import io.berth.events.EventStoreException;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
 import io.berth.front.control.StoredNotes;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.events.EventReports;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class EventChanges {
             new MappingChanges(plan).plan();
         } catch (final EventStoreException ex) {
             if (ex.outcome() == Outcome.NO_STORE) {
-                throw new CheckFailed(
+                throw new Failure(
                         "the application has schedules, mappings or event settings, but "
                                 + EventReports.NO_STORE,
                         ex);

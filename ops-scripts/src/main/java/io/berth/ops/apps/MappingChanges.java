@@ -2,12 +2,12 @@ package io.berth.ops.apps;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.events.EventReports;
 import io.berth.templates.MappingSpec;
 import java.io.IOException;
@@ -131,7 +131,7 @@ final class MappingChanges {
 
     private static void require(final Outcome outcome) {
         if (outcome == Outcome.CONFLICT) {
-            throw new CheckFailed(
+            throw new Failure(
                     "another mapping reads that source for this function or consumer group");
         }
         EventReports.require(outcome, "its function does not exist");

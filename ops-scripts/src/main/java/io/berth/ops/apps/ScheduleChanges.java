@@ -1,10 +1,10 @@
 package io.berth.ops.apps;
 
+import io.berth.errors.Failure;
 import io.berth.events.Outcome;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.timetable.Timetable;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.events.EventReports;
 import java.io.IOException;
 import java.util.Optional;
@@ -130,7 +130,7 @@ final class ScheduleChanges {
 
     private static void require(final Outcome outcome) {
         if (outcome == Outcome.CONFLICT) {
-            throw new CheckFailed("somebody else has just created it");
+            throw new Failure("somebody else has just created it");
         }
         EventReports.require(outcome, "somebody else has just deleted it");
     }

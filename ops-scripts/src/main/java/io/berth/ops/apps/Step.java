@@ -1,10 +1,10 @@
 package io.berth.ops.apps;
 
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.events.EventStoreException;
 import io.berth.front.http.LambdaError;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.PlainText;
 import io.berth.templates.TemplateException;
 import java.io.IOException;
@@ -20,8 +20,8 @@ interface Step {
             step.run();
         } catch (final UserError | TemplateException | IllegalArgumentException ex) {
             throw new UserError(PlainText.printable(Errors.reason(ex)), ex);
-        } catch (final IOException | CheckFailed | EventStoreException | LambdaError ex) {
-            throw new CheckFailed(
+        } catch (final IOException | Failure | EventStoreException | LambdaError ex) {
+            throw new Failure(
                     PlainText.printable(
                             Errors.reason(ex).replaceFirst("^The front end [^:]*: ", "")),
                     ex);
@@ -33,7 +33,7 @@ interface Step {
         try {
             run(step);
             return Optional.empty();
-        } catch (final UserError | CheckFailed ex) {
+        } catch (final UserError | Failure ex) {
             return Optional.of(ex.getMessage());
         }
     }

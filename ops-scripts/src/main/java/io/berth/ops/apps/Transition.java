@@ -1,9 +1,9 @@
 package io.berth.ops.apps;
 
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.ops.command.Cleanup;
-import io.berth.ops.output.Errors;
 import io.berth.routes.SiteCatalog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class Transition {
     /** Throws if another command is changing the application. */
     static void requireFree(final String name, final AppRecord record) {
         if (record.holder() != null && record.holder().isActive()) {
-            throw new CheckFailed(
+            throw new Failure(
                     "a %s of application %s is in progress: try again when it has ended, or %s minutes after its machine has failed"
                             .formatted(record.holder().action(), name, Holder.LEASE.toMinutes()));
         }
@@ -41,7 +41,7 @@ final class Transition {
 
     static void requireNoObstacle(final Plan plan) {
         if (!plan.obstacles().isEmpty()) {
-            throw new CheckFailed("nothing was changed: " + plan.obstacles().get(0));
+            throw new Failure("nothing was changed: " + plan.obstacles().get(0));
         }
     }
 
@@ -61,7 +61,7 @@ final class Transition {
                 onCtrlC.keep();
             }
         } catch (final RuntimeException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "the %s failed: %s; %s"
                             .formatted(
                                     action,
@@ -98,7 +98,7 @@ final class Transition {
             take(changes.get(i)).ifPresent(failures::add);
         }
         if (!failures.isEmpty()) {
-            throw new CheckFailed(failures.get(0));
+            throw new Failure(failures.get(0));
         }
     }
 
@@ -126,7 +126,7 @@ final class Transition {
                                                     .load(current)
                                                     .orElseThrow(
                                                             () ->
-                                                                    new CheckFailed(
+                                                                    new Failure(
                                                                             "its file is damaged"));
                             final Plan plan =
                                     new Plan(name, release, cluster.apps.known(record), cluster);
@@ -168,7 +168,7 @@ final class Transition {
 
     private void write(final AppRecord next, final String note) throws IOException {
         if (!cluster.apps.replace(name, record, next, note)) {
-            throw new CheckFailed(
+            throw new Failure(
                     "another command has changed application "
                             + name
                             + " meanwhile: see 'berth apps describe', and try again");

@@ -26,8 +26,8 @@ import io.berth.client.TenantQuotas;
 import io.berth.client.WorkerInfo;
 import io.berth.code.CodeClient;
 import io.berth.code.TenantStorage;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 
 /**
  * Sends an operator's requests to a cluster. Each method blocks until the response arrives, and
- * throws {@link CheckFailed} on timeout or rejection. Not thread safe.
+ * throws {@link Failure} on timeout or rejection. Not thread safe.
  */
 public class AdminSession implements AutoCloseable {
     public static final String TOO_MANY_VERSIONS =
@@ -151,8 +151,8 @@ public class AdminSession implements AutoCloseable {
             if (options.bookings() != null) {
                 setBookings(settings.tenant(), settings.name(), options.bookings());
             }
-        } catch (final CheckFailed ex) {
-            throw new CheckFailed(ex.getMessage() + "; its other settings were changed", ex);
+        } catch (final Failure ex) {
+            throw new Failure(ex.getMessage() + "; its other settings were changed", ex);
         }
     }
 
@@ -172,7 +172,7 @@ public class AdminSession implements AutoCloseable {
     /** Rejects the option if the cluster is below feature level 2, which introduced bookings. */
     public void checkBookings(final String option) {
         if (!asking("get the status", client::knowsBookings)) {
-            throw new CheckFailed(option + " needs feature level 2: see berth cluster status");
+            throw new Failure(option + " needs feature level 2: see berth cluster status");
         }
     }
 
@@ -187,7 +187,7 @@ public class AdminSession implements AutoCloseable {
         final Qualifier found = owner.findQualified(name);
         final List<String> aliases = owner.aliasesOf(found.route().version());
         if (!found.isAlias() && !aliases.isEmpty()) {
-            throw new CheckFailed(
+            throw new Failure(
                     "cannot "
                             + what
                             + ": first point these aliases elsewhere: "
@@ -200,7 +200,7 @@ public class AdminSession implements AutoCloseable {
         final FunctionVersions read =
                 asking("list versions", () -> client.versions().read(tenant, name));
         if (!read.exists()) {
-            throw new CheckFailed(noFunction(tenant, name));
+            throw new Failure(noFunction(tenant, name));
         }
         return read;
     }
@@ -235,7 +235,7 @@ public class AdminSession implements AutoCloseable {
                     default -> null;
                 };
         if (why != null) {
-            throw new CheckFailed("cannot " + what + ": " + why);
+            throw new Failure("cannot " + what + ": " + why);
         }
         return check(what, reply).version();
     }
@@ -251,7 +251,7 @@ public class AdminSession implements AutoCloseable {
                                         s ->
                                                 s.provisionedConcurrency =
                                                         wanted.provisionedConcurrency()))) {
-            throw new CheckFailed(
+            throw new Failure(
                     "a published version takes only 'set --provisioned': change "
                             + owner.name()
                             + ", and publish again");
@@ -278,7 +278,7 @@ public class AdminSession implements AutoCloseable {
     public FunctionInfo describeFunction(final String tenant, final String name) {
         final FunctionInfo found = findFunction(tenant, name);
         if (found == null) {
-            throw new CheckFailed(
+            throw new Failure(
                     ownerOf(tenant, name) == null
                             ? noFunction(tenant, name)
                             : tenant + "/" + name + " is an alias: see 'berth functions alias'");
@@ -516,13 +516,13 @@ public class AdminSession implements AutoCloseable {
 
     private static AdminReply check(final String what, final AdminReply reply) {
         if (reply.reason() == RejectReason.UNSUPPORTED_VERSION) {
-            throw new CheckFailed(
+            throw new Failure(
                     "cannot "
                             + what
                             + ": the cluster needs a higher feature level, see berth cluster status");
         }
         if (!reply.isDone()) {
-            throw new CheckFailed("cannot " + what + ": " + reply.reason());
+            throw new Failure("cannot " + what + ": " + reply.reason());
         }
         return reply;
     }
@@ -531,7 +531,7 @@ public class AdminSession implements AutoCloseable {
         try {
             return question.get();
         } catch (final AdminException ex) {
-            throw new CheckFailed("cannot " + what + ": " + ex.getMessage(), ex);
+            throw new Failure("cannot " + what + ": " + ex.getMessage(), ex);
         } catch (final IllegalArgumentException ex) {
             throw new UserError("cannot " + what + ": " + ex.getMessage(), ex);
         }

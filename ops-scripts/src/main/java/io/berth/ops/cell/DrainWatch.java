@@ -1,8 +1,8 @@
 package io.berth.ops.cell;
 
 import io.berth.client.WorkerInfo;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.ops.output.ProgressLine;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -41,10 +41,10 @@ public final class DrainWatch {
         final boolean isEmpty = Await.until(limit, INTERVAL, () -> look(what, workers, deadline));
         progress.clear();
         if (!isEmpty) {
-            throw new CheckFailed(what + " is not empty: " + left() + " left");
+            throw new Failure(what + " is not empty: " + left() + " left");
         }
         if (runningAtDeadline > 0) {
-            throw new CheckFailed(
+            throw new Failure(
                     String.format(
                             "%s is empty, but its deadline passed with %s left, which %s stopped",
                             what,

@@ -10,8 +10,8 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.wire.CallAttributes;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +140,7 @@ public final class InvokeTool {
                             () -> client.isReady() || !client.refusal().isEmpty(),
                             connectTimeout.toNanos())
                     || !client.isReady()) {
-                throw new CheckFailed(notReady(client, cluster.ingress(), connectTimeout));
+                throw new Failure(notReady(client, cluster.ingress(), connectTimeout));
             }
             final InvokeRequest request =
                     new InvokeRequest()
@@ -153,7 +153,7 @@ public final class InvokeTool {
                             .wantsStream(streamTo != null);
             client.invoke(request, PayloadSource.of(payload));
             if (!client.workUntil(listener::isDone, deadline.plus(AFTER_DEADLINE).toNanos())) {
-                throw new CheckFailed("the call has no outcome although its deadline has passed");
+                throw new Failure("the call has no outcome although its deadline has passed");
             }
         } catch (final IllegalArgumentException ex) {
             throw new UserError(ex.getMessage(), ex);

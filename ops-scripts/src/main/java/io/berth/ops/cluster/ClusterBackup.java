@@ -1,15 +1,15 @@
 package io.berth.ops.cluster;
 
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.disk.Recovery;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.EpochFiles;
 import io.berth.node.storage.MissingCode;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
-import io.berth.ops.output.Errors;
 import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -63,7 +63,7 @@ public final class ClusterBackup {
             // If a manifest exists, the backup is damaged (exit code 1); the argument was right.
             if (BackupManifest.isIn(directory)
                     && !(notWhole.getCause() instanceof AccessDeniedException)) {
-                throw new CheckFailed(notWhole.getMessage(), notWhole);
+                throw new Failure(notWhole.getMessage(), notWhole);
             }
             throw notWhole;
         }
@@ -71,12 +71,12 @@ public final class ClusterBackup {
         final Path events = directory.resolve(EventBackup.DIRECTORY);
         if (Files.exists(events)) {
             if (!BackupManifest.isIn(events)) {
-                throw new CheckFailed("the event store's backup in " + events + " is incomplete");
+                throw new Failure("the event store's backup in " + events + " is incomplete");
             }
             verify(events, lines);
         }
         if (damaged > 0) {
-            throw new CheckFailed(
+            throw new Failure(
                     "the state in the backup is intact, but code files are damaged or missing: "
                             + damaged);
         }
@@ -136,7 +136,7 @@ public final class ClusterBackup {
         try {
             return cluster.control(leader).backup(target);
         } catch (final IOException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "no backup of node %s in %s: %s".formatted(leader, target, Errors.reason(ex)),
                     ex);
         }
@@ -172,7 +172,7 @@ public final class ClusterBackup {
             final String cell, final int node, final int epoch, final Path data, final Path target)
             throws IOException {
         if (NodeRepair.reason(data) != null) {
-            throw new CheckFailed(
+            throw new Failure(
                     "node "
                             + node
                             + " is not backed up, because "

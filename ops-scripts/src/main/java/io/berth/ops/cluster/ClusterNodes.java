@@ -1,8 +1,8 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.ClusterHandle;
+import io.berth.concurrent.Await;
 import io.berth.node.control.NodeControl;
-import io.berth.ops.Await;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public interface ClusterNodes {
     /** Restarts a node. Returns once the previous instance has stopped. */
     void restart(int node, Duration grace, Consumer<String> lines);
 
-    /** Returns the leader's ID once there is a leader. Throws {@link CheckFailed} on timeout. */
+    /** Returns the leader's ID once there is a leader. Throws {@link Failure} on timeout. */
     int awaitLeader(Duration limit);
 
     /** Throws with the node's last log line if the node is known to have exited. */

@@ -1,11 +1,12 @@
 package io.berth.ops.cluster;
 
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.metrics.HttpAddress;
 import io.berth.node.Membership;
 import io.berth.node.NodeLocks;
 import io.berth.node.NodeStartException;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.ClusterDescription;
 import io.berth.ops.local.ClusterStarter;
@@ -14,7 +15,6 @@ import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalEventStore;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.ProcessSettings;
-import io.berth.ops.output.Errors;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -313,7 +313,7 @@ public final class ClusterResize {
         cluster.awaitLeader(LIMIT);
         try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             if (!Digests.markAndCompare(cell, cluster, LIMIT)) {
-                throw new CheckFailed(Digests.describe(cluster.views()) + "; " + otherwise);
+                throw new Failure(Digests.describe(cluster.views()) + "; " + otherwise);
             }
         }
     }

@@ -1,12 +1,12 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.CellEpochInfo;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
-import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +88,7 @@ public final class ClusterRestore {
         try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             final CellEpochInfo before = cell.cellEpoch();
             if (before.heldFor() < epoch && before.cellEpoch() < epoch) {
-                throw new CheckFailed(
+                throw new Failure(
                         "the restored state is not waiting for epoch " + epoch + ": " + before);
             }
             final Map<String, Object> report = new LinkedHashMap<>();

@@ -2,7 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.client.CellEpochInfo;
 import io.berth.client.PolicyInfo;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.schemas.protocol.RejectReason;
@@ -44,7 +44,7 @@ public final class EpochTool {
                         : before.nextEpoch();
         final int wanted = epoch == 0 ? next : epoch;
         if (wanted < next || wanted > 127) {
-            throw new CheckFailed(
+            throw new Failure(
                     "the cluster epoch must be %s to 127, not %s: it is %s%s, peers have reported %s"
                             .formatted(
                                     next,
@@ -58,8 +58,7 @@ public final class EpochTool {
         final Duration held = settle == null ? untilUnknownRunsAreOver() : settle;
         final CellEpochInfo after = cell.raiseCellEpoch(wanted, held, ignoreShown);
         if (after.reason() != RejectReason.NONE) {
-            throw new CheckFailed(
-                    "the cluster epoch was not raised: " + after.reason() + ", " + after);
+            throw new Failure("the cluster epoch was not raised: " + after.reason() + ", " + after);
         }
         lines.accept(
                 "cluster epoch raised from %d to %d: %d open invocations and %d sandboxes abandoned"

@@ -1,12 +1,12 @@
 package io.berth.ops.cluster;
 
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.storage.BackupManifest;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
-import io.berth.ops.output.Errors;
 import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,9 +61,9 @@ final class EventBackup {
                             .formatted(
                                     manifest.node(), Math.max(1, manifest.bytes() >> 20), target));
             report.put("eventStore", Map.of("member", manifest.node(), "bytes", manifest.bytes()));
-        } catch (final IOException | UserError | CheckFailed ex) {
+        } catch (final IOException | UserError | Failure ex) {
             IoUtil.delete(target.toFile(), true);
-            throw new CheckFailed(
+            throw new Failure(
                     "the backup has the nodes' state, but NO events or schedules. The event store failed: "
                             + Errors.reason(ex),
                     ex);

@@ -1,8 +1,8 @@
 package io.berth.ops.cluster;
 
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

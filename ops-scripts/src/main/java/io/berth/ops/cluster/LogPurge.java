@@ -1,7 +1,7 @@
 package io.berth.ops.cluster;
 
+import io.berth.errors.Failure;
 import io.berth.node.storage.NodeLog;
-import io.berth.ops.CheckFailed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -94,7 +94,7 @@ public final class LogPurge {
                 segments += purged.segments();
                 recordings += purged.snapshots();
             } catch (final IOException ex) {
-                throw new CheckFailed(
+                throw new Failure(
                         "node " + node + " did not purge its log: " + ex.getMessage(), ex);
             }
         }
@@ -112,7 +112,7 @@ public final class LogPurge {
         try {
             return cluster.control(node).snapshots();
         } catch (final IOException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "node " + node + " did not list its snapshots: " + ex.getMessage(), ex);
         }
     }

@@ -1,19 +1,19 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.ClusterHandle;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.Await;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.config.IngressEndpoints;
 import io.berth.control.AnyNode;
 import io.berth.control.EventStoreAddress;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.RestartMode;
 import io.berth.node.control.ControlClient;
 import io.berth.node.control.NodeControl;
 import io.berth.node.control.NodeReport;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.local.CounterFile;
-import io.berth.ops.output.Errors;
 import io.berth.placement.view.CellOverview;
 import io.berth.wire.Identity;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public final class RemoteCluster implements ClusterNodes {
     /**
      * Discovers all members from any node that responds, so one address is enough.
      *
-     * @throws CheckFailed if no node responds in time, or the key is rejected.
+     * @throws Failure if no node responds in time, or the key is rejected.
      */
     public static RemoteCluster connect(final ClusterHandle handle, final Duration limit) {
         final Identity identity = identityOf(handle);
@@ -68,7 +68,7 @@ public final class RemoteCluster implements ClusterNodes {
                 INTERVAL,
                 () -> cluster.learn(given, at) || given.stream().anyMatch(RemoteNode::refuses));
         if (cluster.nodes.isEmpty()) {
-            throw new CheckFailed(
+            throw new Failure(
                     given.stream()
                             .filter(RemoteNode::refuses)
                             .findFirst()
@@ -169,7 +169,7 @@ public final class RemoteCluster implements ClusterNodes {
             return EventStoreAddress.ask(new AnyNode(ingress(), handle()::identity))
                     .map(EventStoreAddress::ingress);
         } catch (final IOException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "no node says whether there is an event store: " + Errors.reason(ex), ex);
         }
     }
@@ -211,11 +211,11 @@ public final class RemoteCluster implements ClusterNodes {
                                     ? " exits, and its service manager starts it again"
                                     : " restarts within its process: it loads new settings, but not a new version (berth.restart)"));
         } catch (final IOException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "stopped: node %d does not restart: %s".formatted(node, Errors.reason(ex)), ex);
         }
         if (!await(grace, remote::hasEnded)) {
-            throw new CheckFailed(
+            throw new Failure(
                     "stopped: node %d has not exited after %d ms; no other node will be restarted"
                             .formatted(node, grace.toMillis()));
         }
@@ -232,7 +232,7 @@ public final class RemoteCluster implements ClusterNodes {
                 });
         return seen[0].orElseThrow(
                 () ->
-                        new CheckFailed(
+                        new Failure(
                                 "no leader after "
                                         + limit.toMillis()
                                         + " ms; 'berth cluster status' shows the nodes"));

@@ -1,10 +1,10 @@
 package io.berth.ops.cluster;
 
 import io.berth.control.ControlException;
+import io.berth.errors.Errors;
 import io.berth.node.RestartMode;
 import io.berth.node.control.ControlClient;
 import io.berth.node.control.NodeReport;
-import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -3,15 +3,15 @@ package io.berth.ops.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.CodeStore;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.node.Membership;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Recovery;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.EpochFiles;
-import io.berth.ops.UserError;
 import io.berth.ops.cluster.ResizeTransfer.Part;
-import io.berth.ops.output.Errors;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.berth.ops.cluster;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
+import io.berth.errors.UserError;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.storage.EpochFiles;
-import io.berth.ops.UserError;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.berth.ops.cluster;
 
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.cell.AdminSession;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class RollingRestart {
             equal = Digests.markAndCompare(cell, cluster, limits.digests());
         }
         if (!equal) {
-            throw new CheckFailed(
+            throw new Failure(
                     ("stopped after %s: the nodes have not published equal digests within %s "
                                     + "ms; 'berth cluster status' shows them")
                             .formatted(name, limits.digests().toMillis()));
@@ -128,7 +128,7 @@ public final class RollingRestart {
         cluster.await(limits.catchUp(), () -> missing().isEmpty());
         final String missing = missing();
         if (!missing.isEmpty()) {
-            throw new CheckFailed("stopped half-way: " + missing);
+            throw new Failure("stopped half-way: " + missing);
         }
     }
 
@@ -152,7 +152,7 @@ public final class RollingRestart {
 
     private void await(final Duration limit, final String what, final BooleanSupplier condition) {
         if (!cluster.await(limit, condition)) {
-            throw new CheckFailed(
+            throw new Failure(
                     "stopped: waited %s ms for %s; no other node will be restarted"
                             .formatted(limit.toMillis(), what));
         }

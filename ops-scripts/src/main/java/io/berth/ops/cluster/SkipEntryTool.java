@@ -2,17 +2,17 @@ package io.berth.ops.cluster;
 
 import io.berth.cluster.EntrySkip;
 import io.berth.cluster.FailedEntry;
+import io.berth.concurrent.Await;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.config.TextFile;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.FailedEntryFile;
 import io.berth.node.SkipProperty;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
-import io.berth.ops.output.Errors;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class SkipEntryTool {
      * takes a snapshot, which makes the property unnecessary. {@code limit} applies to each step.
      *
      * @throws UserError if a node is running, or the nodes did not stop at that entry.
-     * @throws CheckFailed if the digests differ or a step times out.
+     * @throws Failure if the digests differ or a step times out.
      */
     public Map<String, Object> skip(
             final long position, final Duration limit, final Consumer<String> lines) {
@@ -113,8 +113,8 @@ public final class SkipEntryTool {
         return agreed;
     }
 
-    static CheckFailed differing(final long position) {
-        return new CheckFailed(
+    static Failure differing(final long position) {
+        return new Failure(
                 ("the nodes differ before position %s:"
                                 + " an entry must not be skipped in logs that produce different states;"
                                 + " rebuild the node that differs")
@@ -153,11 +153,11 @@ public final class SkipEntryTool {
         if (!Await.until(
                 limit, () -> views().stream().allMatch(view -> view.position() == position))) {
             cluster.failIfEnded(cluster.nodes());
-            throw new CheckFailed("not all nodes have skipped the entry in time: " + views());
+            throw new Failure("not all nodes have skipped the entry in time: " + views());
         }
         final List<SkipView> views = views();
         if (!views.stream().allMatch(view -> view.isSameAs(views.get(0)))) {
-            throw new CheckFailed("the nodes differ around position " + position + ": " + views);
+            throw new Failure("the nodes differ around position " + position + ": " + views);
         }
         return views;
     }
@@ -171,7 +171,7 @@ public final class SkipEntryTool {
     /** Takes a snapshot, and retries if the leader changes during the request. */
     private void takeSnapshot(final Duration limit, final Consumer<String> lines) {
         final SnapshotTool tool = new SnapshotTool(cluster);
-        final CheckFailed[] failure = new CheckFailed[1];
+        final Failure[] failure = new Failure[1];
         final boolean taken =
                 Await.until(
                         limit,
@@ -179,7 +179,7 @@ public final class SkipEntryTool {
                             try {
                                 tool.take(limit, lines);
                                 return true;
-                            } catch (final CheckFailed ex) {
+                            } catch (final Failure ex) {
                                 failure[0] = ex;
                                 return false;
                             }

@@ -1,7 +1,7 @@
 package io.berth.ops.cluster;
 
+import io.berth.errors.Failure;
 import io.berth.node.control.NodeControl;
-import io.berth.ops.CheckFailed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ final class SnapshotSpace {
         this.cluster = cluster;
     }
 
-    /** Throws {@link CheckFailed} if any disk has too little space. */
+    /** Throws {@link Failure} if any disk has too little space. */
     void check() {
         final Map<Integer, NodeControl.Disk> disks = new LinkedHashMap<>();
         final Map<String, List<Integer>> nodesByDisk = new LinkedHashMap<>();
@@ -42,7 +42,7 @@ final class SnapshotSpace {
     static void check(
             final List<Integer> nodes, final String directory, final long free, final long wanted) {
         if (free < wanted) {
-            throw new CheckFailed(
+            throw new Failure(
                     ("no snapshot taken: the disk of %s has %s MiB free, a snapshot needs %s MiB:"
                                     + " free up space on the disk of %s")
                             .formatted(
@@ -59,7 +59,7 @@ final class SnapshotSpace {
         try {
             return cluster.control(node).disk();
         } catch (final IOException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "node "
                             + node
                             + " did not report the size of its snapshots: "

@@ -1,7 +1,7 @@
 package io.berth.ops.cluster;
 
 import io.aeron.AeronCounters;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ public final class SnapshotTool {
     /**
      * Requests a snapshot, waits until the leader has finished it, and returns the report.
      *
-     * @throws CheckFailed before the request if a node has too little disk space.
+     * @throws Failure before the request if a node has too little disk space.
      */
     public Map<String, Object> take(final Duration limit, final Consumer<String> lines) {
 
@@ -29,13 +29,13 @@ public final class SnapshotTool {
         final Asked asked = ask();
         final int leader = asked.leader;
         if (!asked.accepted) {
-            throw new CheckFailed(
+            throw new Failure(
                     "node "
                             + leader
                             + " refuses to take a snapshot: it is busy with another, or is no longer the leader");
         }
         if (!cluster.await(limit, () -> snapshotsOf(leader) > asked.before)) {
-            throw new CheckFailed(
+            throw new Failure(
                     ("node %s was asked for a snapshot and has not finished it within %s ms; if it failed,"
                                     + " the node's log has the cause")
                             .formatted(leader, limit.toMillis()));
@@ -76,7 +76,7 @@ public final class SnapshotTool {
                     before,
                     before >= 0 && cluster.control(leader).requestSnapshot());
         } catch (final IOException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "node " + leader + " did not take a snapshot: " + ex.getMessage(), ex);
         }
     }

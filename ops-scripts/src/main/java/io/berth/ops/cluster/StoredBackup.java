@@ -1,6 +1,9 @@
 package io.berth.ops.cluster;
 
 import io.berth.code.CodeStore;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.Membership;
 import io.berth.node.access.NodeAccess;
 import io.berth.node.disk.DamageException;
@@ -9,9 +12,6 @@ import io.berth.node.storage.BackupChecksums;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.Checkpoints;
 import io.berth.node.storage.EpochFiles;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
 import java.io.IOException;
@@ -49,7 +49,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
      *
      * @param lines receives a warning for each damaged code file, and one if checksums are absent.
      * @return the number of damaged or missing code files.
-     * @throws CheckFailed if the state is damaged.
+     * @throws Failure if the state is damaged.
      */
     int verify(final Consumer<String> lines) {
         try {
@@ -73,7 +73,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
             }
             return damaged.size() + manifest.missingCode();
         } catch (final DamageException damage) {
-            throw new CheckFailed(damage.getMessage() + "; use another backup", damage);
+            throw new Failure(damage.getMessage() + "; use another backup", damage);
         } catch (final IOException ex) {
             throw new UserError("cannot read " + directory + ": " + Errors.reason(ex), ex);
         }

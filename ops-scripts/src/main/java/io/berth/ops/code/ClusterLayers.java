@@ -4,10 +4,10 @@ import io.berth.code.BadCode;
 import io.berth.code.CodeClient;
 import io.berth.code.Layer;
 import io.berth.code.LayerCatalog;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.util.List;
 
@@ -37,7 +37,7 @@ public final class ClusterLayers {
         } catch (final BadCode ex) {
             throw new UserError(ex.getMessage(), ex);
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot " + what + ": " + Errors.reason(ex), ex);
+            throw new Failure("cannot " + what + ": " + Errors.reason(ex), ex);
         }
     }
 }

@@ -2,8 +2,8 @@ package io.berth.ops.code;
 
 import io.berth.code.EnvLines;
 import io.berth.config.TextFile;
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;

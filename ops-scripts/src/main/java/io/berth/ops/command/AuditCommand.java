@@ -6,7 +6,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import java.io.IOException;
@@ -112,10 +112,10 @@ public final class AuditCommand extends ReportingCommand {
             } catch (final IOException problem) {
                 if (ControlException.is(problem, ControlException.REFUSED)
                         || ControlException.is(problem, ControlException.NOT_FOUND)) {
-                    throw new CheckFailed("cannot read the audit log: " + problem.getMessage());
+                    throw new Failure("cannot read the audit log: " + problem.getMessage());
                 }
                 if (System.nanoTime() - deadlineNs > 0) {
-                    throw new CheckFailed("no leader responds over TCP: " + problem.getMessage());
+                    throw new Failure("no leader responds over TCP: " + problem.getMessage());
                 }
                 LockSupport.parkNanos(RETRY_NS);
             }

@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.config.IngressEndpoints;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 
 /** A cluster's addresses, with the option, variable or file that they came from. */
 record CellAddress(String ingress, String origin) {

@@ -1,8 +1,8 @@
 package io.berth.ops.command;
 
 import io.berth.config.SettingsFile;
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

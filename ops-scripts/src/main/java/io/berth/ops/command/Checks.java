@@ -1,6 +1,6 @@
 package io.berth.ops.command;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.local.Signal;
 import io.berth.wire.Drafts;
 import java.io.PrintStream;

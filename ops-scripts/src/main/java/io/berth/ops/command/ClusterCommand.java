@@ -1,6 +1,6 @@
 package io.berth.ops.command;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.ClusterBackup;
@@ -59,7 +59,7 @@ public final class ClusterCommand {
             StatusTool.print(report, out);
             if (!(boolean) report.get("ok")) {
                 writeJson(report);
-                throw new CheckFailed("the cluster is not healthy");
+                throw new Failure("the cluster is not healthy");
             }
             return report;
         }

@@ -2,9 +2,9 @@ package io.berth.ops.command;
 
 import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.front.trace.TraceSettings;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.doctor.EventStoreChecks;
 import io.berth.ops.doctor.Finding;
 import io.berth.ops.doctor.Level;
@@ -223,7 +223,7 @@ public final class ClusterStartCommand extends ReportingCommand {
     private void awaitEventStore(final LocalCluster cluster) {
         try {
             cluster.awaitEventStore(LocalEventStore.START_LIMIT);
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             output.tell("warning: the cluster accepts no events: " + ex.getMessage());
         }
     }
@@ -302,7 +302,7 @@ public final class ClusterStartCommand extends ReportingCommand {
             supervisor.awaitNothingToDo();
         }
         if (!supervisor.givenUp().isEmpty()) {
-            throw new CheckFailed(
+            throw new Failure(
                     "these processes have an invalid configuration: "
                             + supervisor.givenUp().stream().map(LocalProcess::name).toList());
         }

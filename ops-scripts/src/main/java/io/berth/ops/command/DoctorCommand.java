@@ -2,13 +2,13 @@ package io.berth.ops.command;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.events.member.EventStoreSettings;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeNeeds;
 import io.berth.node.NodeProfile;
 import io.berth.node.NodeStartException;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.doctor.Doctor;
 import io.berth.ops.doctor.DoctorReport;
 import io.berth.ops.doctor.EventStoreChecks;
@@ -80,7 +80,7 @@ public final class DoctorCommand extends ReportingCommand {
         map.putAll(report.toMap());
         writeJson(map);
         if (!report.holds()) {
-            throw new CheckFailed(
+            throw new Failure(
                     report.count(Level.FAIL) + " checks failed; the lines above say what to set");
         }
     }

@@ -3,7 +3,7 @@ package io.berth.ops.command;
 import io.berth.client.CallId;
 import io.berth.client.ExplainedCall;
 import io.berth.client.explain.CallStory;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
@@ -62,7 +62,7 @@ public final class ExplainCommand extends CellCommand {
         }
         final ExplainedCall call = cell.explain(id);
         if (call == null) {
-            throw new CheckFailed(
+            throw new Failure(
                     "the leader knows no call "
                             + id
                             + ": newer calls have replaced its record, it never reached the cluster, or it belongs to another tenant; 'berth explain FUNCTION' lists recent calls");
@@ -76,13 +76,13 @@ public final class ExplainCommand extends CellCommand {
         if (all == null
                 && subject.contains(":")
                 && Qualifier.isAlias(subject.substring(subject.lastIndexOf(':') + 1))) {
-            throw new CheckFailed(
+            throw new Failure(
                     "calls are recorded by version, not by alias: name the version of "
                             + subject
                             + ", which 'berth functions describe' shows");
         }
         if (all == null) {
-            throw new CheckFailed(
+            throw new Failure(
                     "no function "
                             + tenant
                             + "/"

@@ -8,15 +8,15 @@ import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeChoice;
 import io.berth.code.WorkerLabels;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.front.control.DeclaredOptions;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
-import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.code.ClusterLayers;
 import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.LocalCode;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.PlainText;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
@@ -171,7 +171,7 @@ final class FunctionChange implements AutoCloseable {
         } catch (final BadCode ex) {
             throw new UserError(ex.getMessage(), ex);
         } catch (final IOException ex) {
-            throw new CheckFailed(Errors.reason(ex), ex);
+            throw new Failure(Errors.reason(ex), ex);
         }
     }
 

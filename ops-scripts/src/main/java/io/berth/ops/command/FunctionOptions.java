@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.AdminException;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.wire.NameText;
@@ -95,7 +95,7 @@ public final class FunctionOptions {
                                             DEFAULT_TENANT,
                                             name.substring(0, name.lastIndexOf(':')))
                                     != null;
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             if (ex.getCause() instanceof AdminException refusal && refusal.isNotAllowed()) {
                 return false;
             }

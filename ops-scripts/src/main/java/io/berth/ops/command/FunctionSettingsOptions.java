@@ -2,7 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.Choices;
 import io.berth.schemas.protocol.BookingMode;

@@ -6,7 +6,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.Deployment;
 import io.berth.code.Manifest;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
@@ -93,14 +93,14 @@ final class FunctionUpdate {
             final FunctionSettings wanted = plan.apply(before);
             final DeployOptions options = options(before, keepsOthers);
             if (read == null && !options.equals(DeployOptions.NONE)) {
-                throw new CheckFailed(
+                throw new Failure(
                         "a published version takes only 'set --provisioned': change its function, and publish again");
             }
             if (cell.deploy(read, wanted, options)) {
                 return report(before, wanted);
             }
         }
-        throw new CheckFailed(
+        throw new Failure(
                 "cannot change function %s/%s: it keeps being changed concurrently; try again"
                         .formatted(tenant, name));
     }

@@ -1,9 +1,9 @@
 package io.berth.ops.command;
 
 import io.berth.client.FunctionVersions;
+import io.berth.errors.Failure;
 import io.berth.front.control.StoredUrl;
 import io.berth.front.http.LambdaError;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalCluster;
@@ -138,7 +138,7 @@ final class FunctionUrls {
         try {
             return access.get();
         } catch (final LambdaError ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "cannot "
                             + what
                             + ": "

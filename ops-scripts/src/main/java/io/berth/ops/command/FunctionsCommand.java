@@ -9,13 +9,13 @@ import io.berth.code.Manifest;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
 import io.berth.control.activity.ActivityQuery;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.front.control.DeclaredOptions;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.events.ConfigCleanup;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.ops.routes.DanglingRoutes;
@@ -291,7 +291,7 @@ public final class FunctionsCommand {
             if (found.bookings() != null) {
                 try {
                     printVersionsAndUrls(cell);
-                } catch (final CheckFailed ex) {
+                } catch (final Failure ex) {
                     output.tell("berth: " + ex.getMessage());
                 }
             }
@@ -377,7 +377,7 @@ public final class FunctionsCommand {
                             new DeclaredOptions(found.settings().name(), manifest);
                     FunctionText.addOptions(options.declared(), report);
                     options.warnings().forEach(warning -> output.tell("warning: " + warning));
-                } catch (final CheckFailed ex) {
+                } catch (final Failure ex) {
                     output.err().println("berth: " + ex.getMessage());
                 }
             }
@@ -417,7 +417,7 @@ public final class FunctionsCommand {
         return function -> {
             try {
                 return manifestOf(function, connection);
-            } catch (final CheckFailed ex) {
+            } catch (final Failure ex) {
                 return null;
             }
         };
@@ -430,7 +430,7 @@ public final class FunctionsCommand {
                     .code()
                     .manifest(function.settings().tenant(), function.settings().code());
         } catch (final IOException | BadCode ex) {
-            throw new CheckFailed("cannot read handler and environment: " + Errors.reason(ex), ex);
+            throw new Failure("cannot read handler and environment: " + Errors.reason(ex), ex);
         }
     }
 }

@@ -2,10 +2,10 @@ package io.berth.ops.command;
 
 import io.berth.client.HeldCallsInfo;
 import io.berth.client.InvocationInfo;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.Subcommands;
-import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.output.TextTable;
@@ -65,8 +65,8 @@ public final class InvocationsCommand {
             return found;
         }
 
-        final CheckFailed notOpen() {
-            return new CheckFailed(
+        final Failure notOpen() {
+            return new Failure(
                     "invocation "
                             + name()
                             + " is not open: it has finished or never existed; see 'berth explain "
@@ -217,7 +217,7 @@ public final class InvocationsCommand {
                 throw notOpen();
             }
             if (!Await.until(limit, INTERVAL, () -> hasEnded(cell.describeInvocation(id)))) {
-                throw new CheckFailed(
+                throw new Failure(
                         String.format(
                                 "invocation %s is being cancelled: worker %s did not confirm within %s",
                                 name(), worker, DurationConverter.format(limit)));

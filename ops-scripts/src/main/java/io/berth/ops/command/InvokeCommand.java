@@ -2,7 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.InvokeTool;
 import io.berth.ops.events.AsyncOptions;
@@ -144,7 +144,7 @@ public final class InvokeCommand extends ReportingCommand {
         }
         writeJson(answer.toMap());
         if (answer.reason() == EndReason.UNKNOWN_FUNCTION) {
-            throw new CheckFailed(AdminSession.noFunction(function.tenant(), function.name()));
+            throw new Failure(AdminSession.noFunction(function.tenant(), function.name()));
         }
         output.tell(CallAdvice.after(answer, function.tenant(), function.name()));
         if (answer.reason() == EndReason.DEADLINE) {
@@ -152,7 +152,7 @@ public final class InvokeCommand extends ReportingCommand {
                     "--deadline lets this command wait longer; the function's --timeout does not");
         }
         if (!answer.returned()) {
-            throw new CheckFailed(CallAdvice.failure(answer, function.name()));
+            throw new Failure(CallAdvice.failure(answer, function.name()));
         }
     }
 

@@ -2,9 +2,9 @@ package io.berth.ops.command;
 
 import io.berth.client.AdminKeys;
 import io.berth.client.transport.KeyFinder;
+import io.berth.errors.UserError;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeStartException;
-import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalFrontEnds;
 import io.berth.ops.output.TextTable;

@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
+import io.berth.errors.UserError;
 import io.berth.ops.Subcommands;
-import io.berth.ops.UserError;
 import io.berth.ops.local.KeyFiles;
 import java.nio.file.Path;
 import java.util.List;

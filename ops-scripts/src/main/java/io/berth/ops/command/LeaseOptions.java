@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.PolicyInfo;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -20,7 +20,7 @@ final class LeaseOptions extends SettingOptions {
     /** Validates and returns the requested lease. {@code now} is null below feature level 2. */
     Duration wanted(final PolicyInfo.Lease now) {
         if (now == null) {
-            throw new CheckFailed("--lease needs feature level 2: see berth cluster status");
+            throw new Failure("--lease needs feature level 2: see berth cluster status");
         }
         final Duration shortest = Duration.ofNanos(now.shortestNs());
         Checks.check(

@@ -1,13 +1,13 @@
 package io.berth.ops.command;
 
+import io.berth.concurrent.Await;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
+import io.berth.errors.Failure;
 import io.berth.logs.LogPage;
 import io.berth.logs.LogQuery;
 import io.berth.logs.NewestLines;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.logs.LogPrinter;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
@@ -97,7 +97,7 @@ public final class LogsCommand extends ReportingCommand {
         if (follow) {
             follow(query.after(page));
         } else if (!page.unanswered().isEmpty()) {
-            throw new CheckFailed("lines may be missing: not all workers responded");
+            throw new Failure("lines may be missing: not all workers responded");
         } else if (page.lines().isEmpty() && !page.cut()) {
             printer.remark(
                     "no worker has "
@@ -141,7 +141,7 @@ public final class LogsCommand extends ReportingCommand {
                 return ask(query);
             } catch (final IOException problem) {
                 if (System.nanoTime() - deadlineNs > 0 || !pause()) {
-                    throw new CheckFailed(
+                    throw new Failure(
                             "no node responds over TCP (nodes of release 0.1 do not serve logs): "
                                     + problem.getMessage());
                 }
@@ -184,7 +184,7 @@ public final class LogsCommand extends ReportingCommand {
                     nodes.ask(LogQuery.PATH, ControlJson.write(query), LogQuery.LIMIT_MS),
                     LogPage.class);
         } catch (final ControlException no) {
-            throw new CheckFailed(no.getMessage());
+            throw new Failure(no.getMessage());
         }
     }
 }

@@ -2,7 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.client.PolicyInfo;
 import io.berth.client.StorageSettings;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
@@ -70,7 +70,7 @@ public final class PolicyCommand {
             if (featureLevel != null) {
                 final String obstacle = levels().obstacle(featureLevel);
                 if (obstacle != null) {
-                    throw new CheckFailed(
+                    throw new Failure(
                             "feature level " + featureLevel + " is not possible yet: " + obstacle);
                 }
             }
@@ -84,8 +84,7 @@ public final class PolicyCommand {
         Map<String, ?> ask(final AdminSession cell) {
             final PolicyInfo known = cell.policy();
             if (payload.isGiven() && known.maxPayloadLength() == null) {
-                throw new CheckFailed(
-                        "--max-payload needs feature level 2: see berth cluster status");
+                throw new Failure("--max-payload needs feature level 2: see berth cluster status");
             }
             // Validate everything first, so that an invalid option changes nothing.
             final Duration wantedLease = lease.isGiven() ? lease.wanted(known.lease()) : null;

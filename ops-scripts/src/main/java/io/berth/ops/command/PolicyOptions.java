@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.PolicySettings;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.output.Choices;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;

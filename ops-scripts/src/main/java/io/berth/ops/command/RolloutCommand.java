@@ -2,7 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionVersions;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.rollout.ConnectedCluster;
 import io.berth.ops.rollout.Rollout;
@@ -121,7 +121,7 @@ final class RolloutCommand extends ReportingCommand {
                                         List.of(Route.to(newVersion)),
                                         List.of())));
             } else if (!run(new Rollout(cluster, read, plan, text), text)) {
-                throw new CheckFailed("version " + newVersion + " was not promoted");
+                throw new Failure("version " + newVersion + " was not promoted");
             }
         }
     }
@@ -152,7 +152,7 @@ final class RolloutCommand extends ReportingCommand {
 
     private RolloutPlan plan(final ConnectedCluster cluster, final FunctionVersions read) {
         if (!read.exists()) {
-            throw new CheckFailed(
+            throw new Failure(
                     AdminSession.noFunction(read.tenant(), read.name())
                             + (read.name().contains(":")
                                     ? ": give its name without an alias or version"
@@ -161,7 +161,7 @@ final class RolloutCommand extends ReportingCommand {
         VersionCommands.find(read, Qualifier.nameOf(newVersion));
         final Route route = VersionCommands.find(read, alias).route();
         if (route.version() == 0 || route.secondVersion() != 0 && !route.names(newVersion)) {
-            throw new CheckFailed(
+            throw new Failure(
                     VersionText.line(read, alias)
                             + ": first point it at one published version with 'berth functions alias'");
         }

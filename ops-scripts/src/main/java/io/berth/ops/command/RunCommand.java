@@ -3,16 +3,16 @@ package io.berth.ops.command;
 import io.berth.client.FunctionSettings;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.logs.LogText;
 import io.berth.logs.NodeErrors;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
-import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.InvokeTool;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.local.ClusterStarter;
-import io.berth.ops.output.Errors;
 import io.berth.wire.NameText;
 import io.berth.wire.PayloadLimits;
 import java.nio.charset.StandardCharsets;
@@ -167,7 +167,7 @@ public final class RunCommand extends ReportingCommand {
         do {
             try {
                 runOnce();
-            } catch (final UserError | CheckFailed ex) {
+            } catch (final UserError | Failure ex) {
                 output.err().println("berth: " + Errors.reason(ex));
             }
             startEventStore();
@@ -250,7 +250,7 @@ public final class RunCommand extends ReportingCommand {
         output.tell(CallAdvice.after(answer, function.tenant(), function.name()));
         writeJson(answer.toMap());
         if (!answer.returned()) {
-            throw new CheckFailed(CallAdvice.failure(answer, function.name()));
+            throw new Failure(CallAdvice.failure(answer, function.name()));
         }
     }
 
@@ -259,7 +259,7 @@ public final class RunCommand extends ReportingCommand {
             isEventStoreDue = false;
             try {
                 new ClusterStarter(connection.localCluster(), line -> {}).startEventStore();
-            } catch (final UserError | CheckFailed ex) {
+            } catch (final UserError | Failure ex) {
                 output.tell("warning: the cluster accepts no events: " + ex.getMessage());
             }
         }

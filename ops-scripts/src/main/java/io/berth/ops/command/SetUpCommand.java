@@ -1,14 +1,14 @@
 package io.berth.ops.command;
 
 import io.berth.config.ConfigurationException;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.metrics.HttpAddress;
 import io.berth.node.NodeStartException;
 import io.berth.ops.Output;
-import io.berth.ops.UserError;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.TextTable;
 import io.berth.worker.WorkerStartException;
 import java.io.BufferedReader;

@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.StorageSettings;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -45,7 +45,7 @@ final class StorageOptions extends SettingOptions {
     /** Applies the options to the current settings, which are null below feature level 2. */
     StorageSettings changed(final StorageSettings now) {
         if (now == null) {
-            throw new CheckFailed(
+            throw new Failure(
                     "--snapshot-log, --snapshot-interval and --keep-log need feature level 2: see"
                             + " berth cluster status");
         }

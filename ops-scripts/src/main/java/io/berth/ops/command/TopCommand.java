@@ -1,9 +1,9 @@
 package io.berth.ops.command;
 
+import io.berth.concurrent.Await;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.control.activity.VersionActivity;
-import io.berth.ops.Await;
 import io.berth.ops.cluster.CellLook;
 import io.berth.ops.cluster.RemoteCluster;
 import io.berth.ops.output.ProgressLine;

@@ -7,7 +7,7 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.TenantInfo;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.SandboxKind;
@@ -213,7 +213,7 @@ final class VersionCommands {
             final long all =
                     more + read.qualifiers().stream().mapToLong(Qualifier::provisioned).sum();
             if (more > 0 && all > Math.min(MAX_PROVISIONED, concurrencyLimit(cell, read))) {
-                throw new CheckFailed(
+                throw new Failure(
                         "cannot provision "
                                 + alias
                                 + ", which goes to "
@@ -296,7 +296,7 @@ final class VersionCommands {
                             + what.name()
                             + "'");
             if (to == null && !what.hasFormer()) {
-                throw new CheckFailed(
+                throw new Failure(
                         title(read)
                                 + (what.isAlias() ? ':' + what.name() : "")
                                 + " has nothing to go back to: name a version with --to");
@@ -350,7 +350,7 @@ final class VersionCommands {
             final String jar = code.substring(0, Math.max(0, code.lastIndexOf('#')));
             try {
                 if (!content.isEmpty() && !content.equals(CodeContent.of(Path.of(jar)))) {
-                    throw new CheckFailed(
+                    throw new Failure(
                             "cannot roll back: "
                                     + jar
                                     + " was overwritten; restore the previous jar first");
@@ -374,9 +374,9 @@ final class VersionCommands {
             final Function<AdminVersions, AdminReply> undo) {
         try {
             second.run();
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             if (ex.getCause() instanceof AdminException || !isUndone(cell, undo)) {
-                throw new CheckFailed(ex.getMessage() + "; however, " + firstDone, ex);
+                throw new Failure(ex.getMessage() + "; however, " + firstDone, ex);
             }
             throw ex;
         }
@@ -387,7 +387,7 @@ final class VersionCommands {
         try {
             cell.changeVersions("undo the first step", undo);
             return true;
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             return false;
         }
     }
@@ -417,12 +417,11 @@ final class VersionCommands {
             return;
         }
         if (cell.findFunction(read.tenant(), read.name() + ':' + alias) != null) {
-            throw new CheckFailed(
+            throw new Failure(
                     title(read) + ':' + alias + " is a function: give the alias another name");
         }
         if (read.aliases().size() >= Qualifier.MAX_ALIASES) {
-            throw new CheckFailed(
-                    "cannot set alias " + alias + ": " + AdminSession.TOO_MANY_VERSIONS);
+            throw new Failure("cannot set alias " + alias + ": " + AdminSession.TOO_MANY_VERSIONS);
         }
     }
 
@@ -439,7 +438,7 @@ final class VersionCommands {
     static Qualifier find(final FunctionVersions read, final String qualifier) {
         final Qualifier found = read.find(qualifier);
         if (found == null) {
-            throw new CheckFailed(
+            throw new Failure(
                     "%s has no %s %s: see 'berth functions versions'"
                             .formatted(
                                     title(read),

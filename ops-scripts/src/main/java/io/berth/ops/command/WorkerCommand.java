@@ -2,12 +2,12 @@ package io.berth.ops.command;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.ops.Subcommands;
-import io.berth.ops.UserError;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
-import io.berth.ops.output.Errors;
 import io.berth.wire.Identity;
 import io.berth.wire.NodeProof;
 import io.berth.worker.WorkerContext;

@@ -1,9 +1,9 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.Checks;
@@ -76,7 +76,7 @@ public final class AsyncOptions {
                                 ? ""
                                 : " --tenant " + function.tenant());
         if (outcome == Outcome.UNKNOWN) {
-            throw new CheckFailed(
+            throw new Failure(
                     "the event store did not respond, but may have accepted the event; see '"
                             + show
                             + "'");

@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.Counts;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
@@ -7,7 +8,6 @@ import io.berth.events.Outcome;
 import io.berth.events.Page;
 import io.berth.events.QueueInfo;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.command.Checks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +67,7 @@ abstract class BatchCommand extends TenantCommand {
         final Map<String, ?> report = Map.of(participle, changed, "unchanged", unchanged);
         if (!unchanged.isEmpty()) {
             writeJson(report);
-            throw new CheckFailed(unchanged.size() + " event(s) could not be " + participle);
+            throw new Failure(unchanged.size() + " event(s) could not be " + participle);
         }
         return report;
     }

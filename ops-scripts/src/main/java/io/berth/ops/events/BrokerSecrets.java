@@ -2,10 +2,10 @@ package io.berth.ops.events;
 
 import io.berth.config.SettingsFile;
 import io.berth.config.TextFile;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.events.Broker;
-import io.berth.ops.UserError;
 import io.berth.ops.command.Checks;
-import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;

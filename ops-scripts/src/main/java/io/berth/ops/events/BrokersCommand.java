@@ -1,9 +1,9 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.HelpCommand;
@@ -108,7 +108,7 @@ public final class BrokersCommand {
                                     login);
             final Outcome outcome = storeToChange().sources().putBroker(broker);
             if (outcome == Outcome.CONFLICT) {
-                throw new CheckFailed(
+                throw new Failure(
                         broker.kind() == Broker.Kind.SQS
                                 ? "the tenant already has an SQS broker in that region, and a queue's ARN could mean either: give another --region"
                                 : "the tenant already has a broker with one of those servers; see 'berth brokers list'");

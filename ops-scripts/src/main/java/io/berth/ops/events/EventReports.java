@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
@@ -11,7 +12,6 @@ import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.StoreInfo;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.PlainText;
@@ -152,7 +152,7 @@ public final class EventReports {
                             "the event store did not respond, so the change may or may not have been made";
                 };
         if (problem != null) {
-            throw new CheckFailed(problem);
+            throw new Failure(problem);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.EventInfo;
 import io.berth.events.StoreLimits;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
@@ -54,7 +54,7 @@ public final class EventsCommand {
             final UUID id = eventId(text);
             final Optional<EventInfo> event = store().find(tenant(), id);
             if (event.isEmpty()) {
-                throw new CheckFailed(
+                throw new Failure(
                         "tenant %s has no event %s; check --tenant, or it has ended and is forgotten"
                                 .formatted(tenant(), id));
             }
@@ -64,7 +64,7 @@ public final class EventsCommand {
             }
             final Optional<byte[]> bytes = store().payload(tenant(), id);
             if (bytes.isEmpty()) {
-                throw new CheckFailed("the event is done or cancelled, so its payload is deleted");
+                throw new Failure("the event is done or cancelled, so its payload is deleted");
             }
             out.writeBytes(bytes.get());
             Checks.resultWritten(out);

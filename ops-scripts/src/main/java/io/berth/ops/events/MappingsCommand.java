@@ -1,11 +1,11 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.Checks;
@@ -68,7 +68,7 @@ public final class MappingsCommand {
 
     private static Map<String, Object> stored(final Mapping mapping, final Outcome outcome) {
         if (outcome == Outcome.CONFLICT) {
-            throw new CheckFailed(
+            throw new Failure(
                     "another mapping already reads that source for this function or consumer group; see 'berth mappings list'");
         }
         EventReports.require(
@@ -196,7 +196,7 @@ public final class MappingsCommand {
                     .findFirst()
                     .orElseThrow(
                             () ->
-                                    new CheckFailed(
+                                    new Failure(
                                             "tenant %s has no mapping %s; see 'berth mappings list'"
                                                     .formatted(tenant(), PlainText.printable(id))));
         }

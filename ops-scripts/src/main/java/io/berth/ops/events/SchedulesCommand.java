@@ -1,11 +1,11 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.Outcome;
 import io.berth.events.Page;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.HelpCommand;
@@ -60,7 +60,7 @@ public final class SchedulesCommand {
 
         final ScheduleInfo find(final String tenant) {
             return store().schedule(tenant, group(), name())
-                    .orElseThrow(() -> new CheckFailed(notFound(tenant)));
+                    .orElseThrow(() -> new Failure(notFound(tenant)));
         }
 
         final Map<String, ?> showStored(final Schedule schedule, final Outcome outcome) {
@@ -77,7 +77,7 @@ public final class SchedulesCommand {
         private void warnIfMissing(final Target target) {
             try (AdminSession cell = connection.connect()) {
                 cell.describeFunction(target.tenant(), target.function());
-            } catch (final CheckFailed ex) {
+            } catch (final Failure ex) {
                 output.tell(
                         "warning: the schedule is stored, but its events may fail: "
                                 + ex.getMessage());
@@ -124,7 +124,7 @@ public final class SchedulesCommand {
             final Schedule schedule = options.applyTo(defaults, null, expression);
             final Outcome outcome = storeToChange().createSchedule(schedule);
             if (outcome == Outcome.CONFLICT) {
-                throw new CheckFailed(
+                throw new Failure(
                         "schedule "
                                 + title
                                 + " already exists; 'berth schedules update' changes it");

@@ -1,10 +1,10 @@
 package io.berth.ops.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
 import io.berth.events.Outcome;
 import io.berth.events.Page;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.ConnectOptions;
 import io.berth.ops.command.ReportingCommand;
@@ -35,7 +35,7 @@ abstract class StoreCommand extends ReportingCommand {
         try {
             writeJson(Checks.valid(this::ask));
         } catch (final EventStoreException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     ex.getMessage()
                             + (ex.outcome() == Outcome.UNKNOWN
                                     ? "; the request may have taken effect"

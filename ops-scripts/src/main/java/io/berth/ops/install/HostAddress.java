@@ -1,7 +1,7 @@
 package io.berth.ops.install;
 
 import io.berth.config.AddressText;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.output.PlainText;
 import java.io.IOException;
 import java.net.InetAddress;

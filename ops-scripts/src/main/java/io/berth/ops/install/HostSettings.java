@@ -2,7 +2,7 @@ package io.berth.ops.install;
 
 import io.berth.config.ProcessProperties;
 import io.berth.config.TextFile;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.cluster.PropertiesFile;
 import io.berth.ops.output.PlainText;
 import io.berth.storage.DurableFiles;

@@ -3,10 +3,10 @@ package io.berth.ops.layers;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.command.WritingCommand;
-import io.berth.ops.output.Errors;
 import io.berth.worker.runtime.DefaultLayers;
 import io.berth.worker.runtime.Offer;
 import io.berth.worker.runtime.RuntimeSettings;
@@ -83,7 +83,7 @@ public final class BuildDefaultCommand extends WritingCommand {
             }
         }
         if (!failures.isEmpty()) {
-            throw new CheckFailed(
+            throw new Failure(
                     "cannot build the layer of " + String.join("; nor that of ", failures));
         }
     }

@@ -4,9 +4,9 @@ import io.berth.code.BadCode;
 import io.berth.code.Layer;
 import io.berth.code.LayerVersion;
 import io.berth.code.LayerVersion.Details;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.Subcommands;
-import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.code.ClusterLayers;
 import io.berth.ops.command.ConnectOptions;
@@ -272,8 +272,8 @@ public final class LayersCommand {
         }
     }
 
-    private static CheckFailed unknown(final LayerArgument wanted) {
-        return new CheckFailed("no layer " + wanted.title() + ": see 'berth layers list'");
+    private static Failure unknown(final LayerArgument wanted) {
+        return new Failure("no layer " + wanted.title() + ": see 'berth layers list'");
     }
 
     private static Map<String, Object> reportOf(final String tenant, final LayerVersion version) {

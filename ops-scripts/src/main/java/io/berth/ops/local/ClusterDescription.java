@@ -1,7 +1,7 @@
 package io.berth.ops.local;
 
 import io.berth.control.EventStoreAddress;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.storage.DurableFiles;
 import io.berth.transport.FreePorts;
 import java.io.ByteArrayOutputStream;

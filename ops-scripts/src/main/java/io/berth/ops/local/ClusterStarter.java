@@ -1,8 +1,8 @@
 package io.berth.ops.local;
 
 import io.berth.client.WorkerInfo;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.schemas.protocol.WorkerState;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class ClusterStarter {
         progress.accept("node " + leader + " leads");
         try (AdminSession cell = AdminSession.connect(cluster.handle())) {
             if (!Await.until(LEADER_LIMIT, () -> cell.status().initialised())) {
-                throw new CheckFailed("the nodes did not initialize the cluster");
+                throw new Failure("the nodes did not initialize the cluster");
             }
             beforeWorkers.accept(cell);
         }
@@ -128,7 +128,7 @@ public final class ClusterStarter {
                                                 .anyMatch(worker -> !worker.isRunning()));
         cluster.failIfEnded(cluster.workers());
         if (!all) {
-            throw new CheckFailed(
+            throw new Failure(
                     "workers are not registered after %s s; logs are in %s"
                             .formatted(limit.toSeconds(), cluster.directory()));
         }

@@ -2,17 +2,17 @@ package io.berth.ops.local;
 
 import io.berth.client.ClusterHandle;
 import io.berth.code.FileTrees;
+import io.berth.concurrent.Await;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.control.LocalControl;
 import io.berth.node.control.NodeControl;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.cluster.ClusterNodes;
 import io.berth.ops.cluster.ClusterResize;
 import io.berth.ops.cluster.NodeFiles;
 import io.berth.ops.cluster.NodeView;
 import io.berth.ops.cluster.PropertiesFile;
-import io.berth.ops.output.Errors;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
@@ -333,7 +333,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         try {
             PropertiesFile.write(client.directory().resolve("client.properties"), all);
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot set up " + name + ": " + Errors.reason(ex), ex);
+            throw new Failure("cannot set up " + name + ": " + Errors.reason(ex), ex);
         }
         clients.add(client);
         return client;
@@ -367,7 +367,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     /** Starts a process of this cluster. Throws if the cluster was closed. */
     public synchronized void start(final LocalProcess process) {
         if (closed) {
-            throw new CheckFailed("the cluster is being stopped");
+            throw new Failure("the cluster is being stopped");
         }
         if (!nodes.contains(process) && process.identity().isPresent() && !process.isRunning()) {
             history.gone(process);
@@ -377,7 +377,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                 watch = OrphanWatch.over(directory, temporary);
             }
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot start a shell: " + Errors.reason(ex), ex);
+            throw new Failure("cannot start a shell: " + Errors.reason(ex), ex);
         }
         process.start();
     }
@@ -392,7 +392,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                             .toList();
             clients.addAll(processes(names, List.of(), "", properties));
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot read " + directory + ": " + Errors.reason(ex), ex);
+            throw new Failure("cannot read " + directory + ": " + Errors.reason(ex), ex);
         }
     }
 
@@ -444,7 +444,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     /**
      * Waits for a leader that matches the predicate, and returns its ID.
      *
-     * @throws CheckFailed on timeout, or if a majority of the nodes has exited.
+     * @throws Failure on timeout, or if a majority of the nodes has exited.
      */
     public int awaitLeader(final Duration limit, final IntPredicate willDo) {
         final OptionalInt found =
@@ -456,8 +456,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
             return found.getAsInt();
         }
         failIfEnded(nodes);
-        throw new CheckFailed(
-                "no leader after " + limit.toMillis() + " ms; logs are in " + directory);
+        throw new Failure("no leader after " + limit.toMillis() + " ms; logs are in " + directory);
     }
 
     public void failIfNoneRuns() {
@@ -477,7 +476,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     public void failIfEnded(final List<LocalProcess> processes) {
         for (final LocalProcess process : processes) {
             if (!process.isRunning()) {
-                throw new CheckFailed(process.name() + " has exited: " + process.lastLogLine());
+                throw new Failure(process.name() + " has exited: " + process.lastLogLine());
             }
         }
     }
@@ -523,7 +522,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     /** Deletes the cluster's files. Throws if any of its processes is running. */
     public void delete() {
         if (processes().anyMatch(LocalProcess::isRunning)) {
-            throw new CheckFailed("processes in " + directory + " are still running");
+            throw new Failure("processes in " + directory + " are still running");
         }
         try {
             // The functions' code may contain symbolic links, which must not be followed.

@@ -1,7 +1,7 @@
 package io.berth.ops.local;
 
+import io.berth.errors.UserError;
 import io.berth.front.BerthFrontEnd;
-import io.berth.ops.UserError;
 import io.berth.storage.PrivateFiles;
 import io.berth.wire.LabelText;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.berth.ops.local;
 
+import io.berth.concurrent.Await;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.cluster.NodeFiles;
 import io.berth.ops.cluster.NodeView;
-import io.berth.ops.output.Errors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class LocalEventStore {
                 description.eventStore().writeTo(Files.createDirectories(NodeFiles.data(node)));
             }
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot announce the event store: " + Errors.reason(ex), ex);
+            throw new Failure("cannot announce the event store: " + Errors.reason(ex), ex);
         }
         members.stream().filter(member -> !member.isRunning()).forEach(cluster::start);
     }
@@ -74,7 +74,7 @@ public final class LocalEventStore {
                         () -> !hasMajority() || haveJoined() && responds(client));
         if (!isInTime || !hasMajority()) {
             cluster.failIfEnded(members);
-            throw new CheckFailed(
+            throw new Failure(
                     "the event store is not ready after %s s: %s; logs are in %s"
                             .formatted(limit.toSeconds(), problem, cluster.directory()));
         }

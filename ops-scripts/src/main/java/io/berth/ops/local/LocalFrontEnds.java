@@ -2,18 +2,18 @@ package io.berth.ops.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.concurrent.Await;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.front.BerthFrontEnd;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.trace.TraceSettings;
 import io.berth.metrics.HttpAddress;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import io.berth.ops.cluster.PropertiesFile;
-import io.berth.ops.output.Errors;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -170,8 +170,7 @@ public final class LocalFrontEnds {
                 set(FrontEndSettings.ACCESS_KEYS, AccessKeys.loadOrMake(ownAccessKeys()).file());
             }
         } catch (final IOException | ConfigurationException ex) {
-            throw new CheckFailed(
-                    "cannot give the front end access keys: " + Errors.reason(ex), ex);
+            throw new Failure("cannot give the front end access keys: " + Errors.reason(ex), ex);
         }
         final List<LocalProcess> open = processes.stream().filter(LocalFrontEnds::isOpen).toList();
         open.forEach(process -> process.stop(STOP_LIMIT));
@@ -199,7 +198,7 @@ public final class LocalFrontEnds {
                 }
             }
         } catch (final IOException | ConfigurationException ex) {
-            throw new CheckFailed("cannot start the front end: " + Errors.reason(ex), ex);
+            throw new Failure("cannot start the front end: " + Errors.reason(ex), ex);
         }
         cluster.failIfEnded(processes);
     }
@@ -236,7 +235,7 @@ public final class LocalFrontEnds {
                         Map.of("berth.worker.endpoint.url", url(0)));
             }
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot write a worker's settings: " + Errors.reason(ex), ex);
+            throw new Failure("cannot write a worker's settings: " + Errors.reason(ex), ex);
         }
     }
 
@@ -253,7 +252,7 @@ public final class LocalFrontEnds {
                 START_LIMIT,
                 Duration.ofMillis(50),
                 () -> !process.isRunning() || does.getAsBoolean())) {
-            throw new CheckFailed(
+            throw new Failure(
                     process.name() + " does not " + what + "; its log is " + process.logFile());
         }
     }

@@ -2,11 +2,11 @@ package io.berth.ops.local;
 
 import io.berth.client.transport.KeyFinder;
 import io.berth.config.ConfigurationException;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
-import io.berth.ops.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.PropertiesFile;
-import io.berth.ops.output.Errors;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;

@@ -1,9 +1,9 @@
 package io.berth.ops.local;
 
 import io.berth.client.warmup.WarmUpSettings;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,11 +118,11 @@ public final class LocalProcess {
             child = process;
             final Optional<ProcessIdentity> started = ProcessIdentity.of(process.pid());
             if (started.isEmpty()) {
-                throw new CheckFailed(name + " exited immediately: " + lastLogLine());
+                throw new Failure(name + " exited immediately: " + lastLogLine());
             }
             started.get().write(pidFile());
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot start " + name + ": " + ex.getMessage(), ex);
+            throw new Failure("cannot start " + name + ": " + ex.getMessage(), ex);
         }
     }
 
@@ -154,7 +154,7 @@ public final class LocalProcess {
                 Files.writeString(downFile(), "");
             }
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot write " + downFile() + ": " + ex.getMessage(), ex);
+            throw new Failure("cannot write " + downFile() + ": " + ex.getMessage(), ex);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.berth.ops.local;
 
 import io.berth.code.FileTrees;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.transport.DriverDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.berth.ops.local;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -166,7 +166,7 @@ final class SupervisedProcess {
         dueNs = nowNs + limits.delay(endsInARow).toNanos();
         try {
             starter.accept(process);
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             if (process.exitCode().orElse(-1) == CONFIGURATION) {
                 giveUp();
                 return;

@@ -1,8 +1,8 @@
 package io.berth.ops.local;
 
-import io.berth.config.BackgroundThread;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -102,7 +102,7 @@ public final class Supervisor implements Runnable, AutoCloseable {
     private void step(final SupervisedProcess process) {
         try {
             process.step(System.nanoTime());
-        } catch (final UserError | CheckFailed ex) {
+        } catch (final UserError | Failure ex) {
             // Another command started the process, the cluster is stopping, or the start failed.
             // The next poll finds out which.
             if (!thread.isStopped()) {

@@ -4,11 +4,11 @@ import io.berth.client.AdminClient;
 import io.berth.client.AdminReply;
 import io.berth.client.FunctionVersions;
 import io.berth.client.Handovers;
+import io.berth.concurrent.Await;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
 import io.berth.control.activity.ActivityQuery;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.Route;
@@ -51,7 +51,7 @@ public final class ConnectedCluster implements RolloutCluster, AutoCloseable {
         final AdminReply reply =
                 ask("set alias " + alias, client -> client.versions().setAlias(read, alias, route));
         if (!reply.isDone() && reply.reason() != RejectReason.ALREADY_EXISTS) {
-            throw new CheckFailed("cannot set alias " + alias + ": " + reply.reason());
+            throw new Failure("cannot set alias " + alias + ": " + reply.reason());
         }
         return reply.isDone();
     }
@@ -65,7 +65,7 @@ public final class ConnectedCluster implements RolloutCluster, AutoCloseable {
     private <T> T ask(final String what, final Function<AdminClient, T> request) {
         try {
             return session().ask(what, request);
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             close();
             throw ex;
         }
@@ -87,7 +87,7 @@ public final class ConnectedCluster implements RolloutCluster, AutoCloseable {
         try {
             return new ActivityQuery(tenant, function).ask(nodes);
         } catch (final IOException ex) {
-            throw new CheckFailed(
+            throw new Failure(
                     "cannot get the function's figures from a node over TCP: " + ex.getMessage(),
                     ex);
         }

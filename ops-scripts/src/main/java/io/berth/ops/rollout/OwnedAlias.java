@@ -1,7 +1,7 @@
 package io.berth.ops.rollout;
 
 import io.berth.client.FunctionVersions;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.LinkedHashSet;
@@ -70,7 +70,7 @@ final class OwnedAlias {
                 ours.remove(route);
             }
         }
-        throw new CheckFailed(
+        throw new Failure(
                 "cannot set alias "
                         + original.name()
                         + ": the function is being changed all the time");

@@ -1,7 +1,7 @@
 package io.berth.ops.rollout;
 
 import io.berth.client.FunctionVersions;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.rollout.RolloutRule.Judgement;
 import io.berth.ops.rollout.RolloutRule.Verdict;
 import io.berth.wire.Route;
@@ -85,7 +85,7 @@ public final class Rollout {
     /**
      * Blocks until the rollout has ended.
      *
-     * @throws CheckFailed if it cannot begin. The alias is unchanged then.
+     * @throws Failure if it cannot begin. The alias is unchanged then.
      */
     public Result run() {
         advance(this::readBaseline);
@@ -99,7 +99,7 @@ public final class Rollout {
         } catch (final OwnedAlias.TakenOver ex) {
             return abandoned();
         } catch (final RuntimeException ex) {
-            return rollBack(ex instanceof CheckFailed ? ex.getMessage() : ex.toString());
+            return rollBack(ex instanceof Failure ? ex.getMessage() : ex.toString());
         }
     }
 
@@ -107,7 +107,7 @@ public final class Rollout {
     private void readBaseline() {
         ledger.update(cluster.activity());
         if (!ledger.isComplete()) {
-            throw new CheckFailed("cannot compare the versions: " + ledger.gap());
+            throw new Failure("cannot compare the versions: " + ledger.gap());
         }
     }
 
@@ -161,7 +161,7 @@ public final class Rollout {
     private boolean passes(
             final Judgement judgement, final Duration elapsed, final boolean isStarved) {
         if (judgement.verdict() == Verdict.WORSE) {
-            throw new CheckFailed(judgement.reason());
+            throw new Failure(judgement.reason());
         }
         if (elapsed.compareTo(plan.stepTime()) < 0) {
             return false;
@@ -172,11 +172,11 @@ public final class Rollout {
             return true;
         }
         if (isComplete && isStarved && elapsed.compareTo(MIN_STARVATION) >= 0) {
-            throw new CheckFailed(
+            throw new Failure(
                     "it has ended no call: no worker can run it, its calls hang, or the callers do not use the alias");
         }
         if (elapsed.compareTo(plan.stepTime().plus(plan.maxWait())) >= 0) {
-            throw new CheckFailed(isComplete ? judgement.reason() : ledger.gap());
+            throw new Failure(isComplete ? judgement.reason() : ledger.gap());
         }
         return false;
     }
@@ -193,7 +193,7 @@ public final class Rollout {
             return result(Outcome.ROLLED_BACK, reason);
         } catch (final OwnedAlias.TakenOver ex) {
             return abandoned();
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             return result(Outcome.STRANDED, reason + "; the rollback failed: " + ex.getMessage());
         }
     }
@@ -217,13 +217,13 @@ public final class Rollout {
             try {
                 request.run();
                 return;
-            } catch (final CheckFailed ex) {
+            } catch (final Failure ex) {
                 if (cluster.nowNs() - deadlineNs >= 0) {
                     throw ex;
                 }
                 cluster.pause(isOver);
             }
         }
-        throw new CheckFailed("the command was interrupted");
+        throw new Failure("the command was interrupted");
     }
 }

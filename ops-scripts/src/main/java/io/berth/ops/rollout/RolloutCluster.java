@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * One function in a cluster, and the time. A request that fails throws {@link
- * io.berth.ops.CheckFailed}, and may still have taken effect.
+ * io.berth.errors.Failure}, and may still have taken effect.
  */
 public interface RolloutCluster {
     FunctionVersions versions();

@@ -1,6 +1,6 @@
 package io.berth.ops.routes;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.DurationConverter;
 import io.berth.routes.Authorizer;

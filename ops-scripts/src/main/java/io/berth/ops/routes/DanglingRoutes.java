@@ -1,8 +1,8 @@
 package io.berth.ops.routes;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.ops.Output;
-import io.berth.ops.output.Errors;
 import io.berth.routes.Site;
 import io.berth.routes.SiteCatalog;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class DanglingRoutes {
                         .filter(route -> route.uses(function))
                         .forEach(route -> routes.add(route.key() + " of site " + site.name()));
             }
-        } catch (final IOException | CheckFailed ex) {
+        } catch (final IOException | Failure ex) {
             output.tell(
                     "warning: cannot check whether routes use the function: " + Errors.reason(ex));
         }

@@ -1,8 +1,8 @@
 package io.berth.ops.routes;
 
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.front.control.StoredUrl;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.Checks;
@@ -145,7 +145,7 @@ public final class RoutesCommand {
                 final AdminSession cell, final String owner, final String function) {
             if (cell.findFunction(owner, function) == null
                     && cell.ownerOf(owner, function) == null) {
-                throw new CheckFailed(
+                throw new Failure(
                         AdminSession.noFunction(owner, function)
                                 + (function.contains(":")
                                         ? ": see 'berth functions versions'"

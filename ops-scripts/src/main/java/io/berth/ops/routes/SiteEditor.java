@@ -1,9 +1,9 @@
 package io.berth.ops.routes;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.Output;
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
@@ -51,7 +51,7 @@ final class SiteEditor {
         try {
             return catalog.list(tenant);
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot read the routes: " + Errors.reason(ex), ex);
+            throw new Failure("cannot read the routes: " + Errors.reason(ex), ex);
         }
     }
 
@@ -106,7 +106,7 @@ final class SiteEditor {
                                     .filter(one -> key != null && !key.matches(one))
                                     .toList();
                     if (kept.size() == site.routes().size()) {
-                        throw new CheckFailed(
+                        throw new Failure(
                                 "site %s has no route %s: see 'berth routes list %1$s'"
                                         .formatted(name, key));
                     }
@@ -123,7 +123,7 @@ final class SiteEditor {
                     for (final String host :
                             removed.stream().map(HostNames::normalized).distinct().toList()) {
                         if (!hosts.remove(host)) {
-                            throw new CheckFailed(
+                            throw new Failure(
                                     "site %s has no custom host %s: see 'berth routes hosts %1$s'"
                                             .formatted(name, host));
                         }
@@ -165,7 +165,7 @@ final class SiteEditor {
         } catch (final IllegalArgumentException ex) {
             throw new UserError(ex.getMessage(), ex);
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot change site " + name + ": " + Errors.reason(ex), ex);
+            throw new Failure("cannot change site " + name + ": " + Errors.reason(ex), ex);
         }
         final Change change = last.get();
         if (!change.isEmpty() && !change.before().application().isEmpty()) {

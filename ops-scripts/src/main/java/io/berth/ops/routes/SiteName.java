@@ -1,6 +1,6 @@
 package io.berth.ops.routes;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.FunctionOptions;
 import io.berth.routes.Site;
@@ -40,8 +40,8 @@ record SiteName(String tenant, String name) {
         return function.substring(slash + 1);
     }
 
-    CheckFailed unknown() {
-        return new CheckFailed("no site " + this + ": see 'berth routes list'");
+    Failure unknown() {
+        return new Failure("no site " + this + ": see 'berth routes list'");
     }
 
     @Override

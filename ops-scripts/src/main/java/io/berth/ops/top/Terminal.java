@@ -1,6 +1,6 @@
 package io.berth.ops.top;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

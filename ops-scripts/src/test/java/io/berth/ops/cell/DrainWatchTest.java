@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.WorkerInfo;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.output.ProgressLine;
 import io.berth.schemas.protocol.WorkerState;
 import java.io.ByteArrayOutputStream;
@@ -83,8 +83,7 @@ class DrainWatchTest {
     void shouldFailWhereTheDeadlineCutRunsShort() {
         looks.add(List.of(worker("w1", 2, 2)));
         looks.add(List.of());
-        final CheckFailed failure =
-                assertThrows(CheckFailed.class, () -> await(Duration.ofMillis(50)));
+        final Failure failure = assertThrows(Failure.class, () -> await(Duration.ofMillis(50)));
         assertEquals(
                 "worker w1 is empty, but its deadline passed with 2 runs left, which were stopped",
                 failure.getMessage());

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.control.Sha256;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
@@ -60,7 +60,7 @@ class ClusterBackupTest {
 
     private static void assertFailsTheCheck(final Path backup, final String words) {
         final String message =
-                assertThrows(CheckFailed.class, () -> ClusterBackup.verify(backup, line -> {}))
+                assertThrows(Failure.class, () -> ClusterBackup.verify(backup, line -> {}))
                         .getMessage();
         assertTrue(message.contains(words), message);
     }

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.EventStoreAddress;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeLocks;
 import io.berth.node.SkipProperty;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -105,7 +105,7 @@ class NodeHostTest {
     void shouldLeaveNothingOutWhereTheNodesDoNotAgree() throws IOException {
         stopAt(1, "cd");
 
-        assertThrows(CheckFailed.class, () -> host(1).skip(4096, "0@" + ENTRY));
+        assertThrows(Failure.class, () -> host(1).skip(4096, "0@" + ENTRY));
         assertRefused("stopped at position 4096, not at 64", () -> host(1).skip(64, null));
         assertRefused("has not stopped at a log entry", () -> host(0).skip(4096, null));
         assertRefused("--seen", () -> host(1).skip(64, "0,2@" + ENTRY));
@@ -174,10 +174,10 @@ class NodeHostTest {
         assertRefused("34 of 37 bytes", () -> host(1).restore(backup, false));
         Files.writeString(backup.resolve("cluster/recording.log"), "log 8");
         assertTrue(
-                assertThrows(CheckFailed.class, () -> host(1).restore(backup, false))
+                assertThrows(Failure.class, () -> host(1).restore(backup, false))
                         .getMessage()
                         .contains("recording.log is damaged"));
-        assertThrows(CheckFailed.class, () -> ClusterBackup.verify(backup, line -> {}));
+        assertThrows(Failure.class, () -> ClusterBackup.verify(backup, line -> {}));
 
         assertEquals(0, EpochFiles.restored(data(1)));
         assertEquals("log 1", Files.readString(data(1).resolve("cluster/recording.log")));
@@ -212,8 +212,8 @@ class NodeHostTest {
         host(0).backup(dir.resolve("unused"));
         Files.createFile(data(0).resolve(EventStoreAddress.FILE));
 
-        final CheckFailed failure =
-                assertThrows(CheckFailed.class, () -> host(0).backup(dir.resolve("used")));
+        final Failure failure =
+                assertThrows(Failure.class, () -> host(0).backup(dir.resolve("used")));
 
         assertTrue(failure.getMessage().contains("NO events"), failure::getMessage);
         assertEquals("log 0", logIn(dir.resolve("used")));

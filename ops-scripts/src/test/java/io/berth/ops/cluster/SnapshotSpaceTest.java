@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,9 +15,9 @@ class SnapshotSpaceTest {
 
     @Test
     void shouldRefuseASnapshotThatTheDiskOfItsNodesCannotHold() {
-        final CheckFailed refusal =
+        final Failure refusal =
                 assertThrows(
-                        CheckFailed.class,
+                        Failure.class,
                         () -> SnapshotSpace.check(List.of(0, 2), DIRECTORY, 30 * MIB, 31 * MIB));
 
         assertEquals(

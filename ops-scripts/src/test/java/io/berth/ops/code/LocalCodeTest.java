@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.FunctionRuntime;
 import io.berth.code.SourceTree;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

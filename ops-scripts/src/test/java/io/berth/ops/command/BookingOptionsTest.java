@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.client.PolicyInfo;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.schemas.protocol.BookingMode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class BookingOptionsTest {
     void shouldNameTheLevelThatALeaseNeeds() {
         assertEquals(
                 "--lease needs feature level 2: see berth cluster status",
-                assertThrows(CheckFailed.class, () -> lease("5s").wanted(null)).getMessage());
+                assertThrows(Failure.class, () -> lease("5s").wanted(null)).getMessage());
     }
 
     @Test

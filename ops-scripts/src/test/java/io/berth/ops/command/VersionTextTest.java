@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.wire.Route;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.errors.UserError;
 import io.berth.events.Broker;
-import io.berth.ops.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

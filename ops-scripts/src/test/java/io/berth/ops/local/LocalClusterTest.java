@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramSocket;

@@ -8,7 +8,7 @@ import io.berth.client.FunctionVersions;
 import io.berth.control.activity.Activity;
 import io.berth.control.activity.CallStats;
 import io.berth.control.activity.VersionActivity;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.rollout.Rollout.Outcome;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
@@ -79,7 +79,7 @@ class RolloutTest implements RolloutCluster, Rollout.Listener {
 
     private static void failIf(final boolean fails) {
         if (fails) {
-            throw new CheckFailed("no response");
+            throw new Failure("no response");
         }
     }
 
@@ -207,7 +207,7 @@ class RolloutTest implements RolloutCluster, Rollout.Listener {
     void shouldNotBeginWhileAWorkerIsSilent() {
         isWorkerSilent = true;
 
-        assertThrows(CheckFailed.class, rollout::run);
+        assertThrows(Failure.class, rollout::run);
         assertEquals(List.of(), written);
     }
 

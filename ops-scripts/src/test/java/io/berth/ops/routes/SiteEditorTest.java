@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.Output;
-import io.berth.ops.UserError;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
@@ -171,26 +171,26 @@ class SiteEditorTest {
         assertEquals(
                 "site acme/shop has no route GET /items: see 'berth routes list acme/shop'",
                 assertThrows(
-                                CheckFailed.class,
+                                Failure.class,
                                 () -> editor.delete(SHOP, new RouteKey("GET", "/items")))
                         .getMessage());
         assertEquals(2, editor.delete(SHOP, null).removed().size());
         assertEquals(
                 "no site acme/shop: see 'berth routes list'",
-                assertThrows(CheckFailed.class, () -> editor.delete(SHOP, null)).getMessage());
+                assertThrows(Failure.class, () -> editor.delete(SHOP, null)).getMessage());
     }
 
     @Test
     void shouldChangeHostsOnlyOfAnExistingSite() {
         final List<String> pasted = List.of("https://Shop.Example.com/", "old.example.com");
-        assertThrows(CheckFailed.class, () -> editor.changeHosts(SHOP, pasted, List.of()));
+        assertThrows(Failure.class, () -> editor.changeHosts(SHOP, pasted, List.of()));
         add("$default web");
 
         editor.changeHosts(SHOP, pasted, List.of());
         editor.changeHosts(SHOP, List.of(), List.of("OLD.example.com"));
 
         assertThrows(
-                CheckFailed.class,
+                Failure.class,
                 () -> editor.changeHosts(SHOP, List.of(), List.of("old.example.com")));
         assertThrows(
                 UserError.class,
@@ -242,7 +242,7 @@ class SiteEditorTest {
 
         assertEquals(
                 "cannot change site acme/shop: no node responds",
-                assertThrows(CheckFailed.class, () -> add("GET /a web")).getMessage());
+                assertThrows(Failure.class, () -> add("GET /a web")).getMessage());
         DanglingRoutes.warn(catalog, "acme", "web", output);
         assertEquals(
                 "warning: cannot check whether routes use the function: no node responds", told());

@@ -8,7 +8,7 @@ import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.apps.Glob;
 import io.berth.ops.apps.ParameterText;
 import io.berth.ops.code.EnvFile;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.code.FileTrees;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.BerthCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -11,8 +11,8 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
@@ -94,7 +94,7 @@ class BookingCommandsTest {
                     admin.setBookings(Fleet.TENANT, NAME, BookingMode.ON).reason());
             assertEquals(
                     "--bookings needs feature level 2: see berth cluster status",
-                    assertThrows(CheckFailed.class, () -> session.checkBookings("--bookings"))
+                    assertThrows(Failure.class, () -> session.checkBookings("--bookings"))
                             .getMessage());
         }
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.InvocationResult;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.cluster.RollingRestart;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.local.LocalCluster;
 import java.io.IOException;
 import java.io.InputStream;

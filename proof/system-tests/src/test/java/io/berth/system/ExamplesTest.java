@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.code.Archive;
 import io.berth.code.FileTrees;
 import io.berth.code.SourceTree;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.BerthCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.berth.client.CellStatus;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationFuture;
 import io.berth.client.InvokeOptions;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.cluster.NodeView;

@@ -11,7 +11,7 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.PolicyInfo;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;

@@ -3,7 +3,7 @@ package io.berth.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.FunctionSettings;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.cluster.LogPurge;

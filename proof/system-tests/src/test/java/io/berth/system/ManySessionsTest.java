@@ -12,7 +12,7 @@ import io.berth.client.SessionUse;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.cluster.SessionLimits;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
@@ -79,9 +79,9 @@ class ManySessionsTest {
                     final SessionUse sessions = operators.get(0).status().sessions();
                     assertEquals(MAX_SESSIONS + 1, sessions.open());
                     assertEquals(MAX_SESSIONS, sessions.hosts().get(0).callers());
-                    final CheckFailed refusal =
+                    final Failure refusal =
                             assertThrows(
-                                    CheckFailed.class,
+                                    Failure.class,
                                     () -> {
                                         for (int i = MAX_SESSIONS;
                                                 i < new SessionLimits(MAX_SESSIONS).ceiling();

@@ -17,7 +17,7 @@ import io.berth.client.TenantInfo;
 import io.berth.client.WorkerInfo;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.SnapshotTool;
 import io.berth.ops.local.CounterFile;
@@ -225,7 +225,7 @@ class PlacementFeaturesTest {
         operator.createFunction(function("shop", "other"));
         assertTrue(
                 assertThrows(
-                                CheckFailed.class,
+                                Failure.class,
                                 () -> operator.createFunction(function("shop", "greedy", 2, 0, "")))
                         .getMessage()
                         .contains("RESERVED_TOO_HIGH"));

@@ -8,7 +8,7 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.client.transport.Login;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.CancelEncoder;
 import io.berth.schemas.protocol.ClientHelloEncoder;

@@ -19,7 +19,7 @@ import io.berth.client.PayloadSource;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.InvokeTool;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationResult;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalClusterContext;

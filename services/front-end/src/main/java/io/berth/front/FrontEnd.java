@@ -3,7 +3,7 @@ package io.berth.front;
 import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.warmup.CallWarmUp;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.events.EventClient;

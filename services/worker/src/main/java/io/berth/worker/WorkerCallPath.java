@@ -3,7 +3,7 @@ package io.berth.worker;
 import io.berth.client.transport.ClientDriver;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.StandInLink;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.EpollLoop;
 import io.berth.wire.KeyFile;

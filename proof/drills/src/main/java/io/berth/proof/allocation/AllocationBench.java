@@ -3,7 +3,7 @@ package io.berth.proof.allocation;
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.Cluster;
 import io.berth.client.warmup.WarmUpSettings;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
@@ -98,8 +98,7 @@ public final class AllocationBench extends Harness {
                 counters.put(
                         process.name(),
                         CounterFile.read(process)
-                                .orElseThrow(
-                                        () -> new CheckFailed(process.name() + " has exited")));
+                                .orElseThrow(() -> new Failure(process.name() + " has exited")));
             }
         }
         return new Moment(

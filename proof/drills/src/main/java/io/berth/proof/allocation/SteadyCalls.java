@@ -8,7 +8,7 @@ import io.berth.client.PayloadSource;
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.InvokeRequest;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
                                 .listener(this));
         if (!client.workUntil(client::isReady, connectLimit.toNanos())) {
             client.close();
-            throw new CheckFailed("no leader answered the client");
+            throw new Failure("no leader answered the client");
         }
     }
 

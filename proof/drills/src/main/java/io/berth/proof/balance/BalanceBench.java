@@ -1,6 +1,6 @@
 package io.berth.proof.balance;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class BalanceBench implements AutoCloseable {
 
     private synchronized Testbed replaceTestbed() {
         if (isClosed) {
-            throw new CheckFailed("stopped");
+            throw new Failure("stopped");
         }
         if (bed != null) {
             bed.close();

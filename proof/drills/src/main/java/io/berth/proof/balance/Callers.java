@@ -1,6 +1,6 @@
 package io.berth.proof.balance;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.front.Turn;
 import java.net.URI;
@@ -55,7 +55,7 @@ final class Callers {
                 nowNs = System.nanoTime();
                 latenciesUs.recordValue(TimeUnit.NANOSECONDS.toMicros(nowNs - beganNs));
             } while (nowNs - untilNs < 0);
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             failed.incrementAndGet();
         }
         return System.nanoTime();

@@ -3,8 +3,8 @@ package io.berth.proof.balance;
 import io.berth.bench.latency.RoundRunner.Measurement;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.bench.latency.ThreadTimes;
-import io.berth.config.BackgroundThread;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.cold.Build;
@@ -134,7 +134,7 @@ public final class CostBench implements AutoCloseable {
         try {
             loads.forEach(CompletableFuture::join);
         } catch (final CompletionException failed) {
-            throw new CheckFailed(failed.getCause().getMessage(), failed);
+            throw new Failure(failed.getCause().getMessage(), failed);
         }
     }
 
@@ -152,7 +152,7 @@ public final class CostBench implements AutoCloseable {
             final ProcessHandle handle =
                     process.identity()
                             .flatMap(identity -> ProcessHandle.of(identity.pid()))
-                            .orElseThrow(() -> new CheckFailed(process.name() + " has exited"));
+                            .orElseThrow(() -> new Failure(process.name() + " has exited"));
             times.add(process.name().substring(0, process.name().lastIndexOf('-')), handle);
             handle.descendants().forEach(child -> times.add("sandboxes", child));
         }
@@ -196,7 +196,7 @@ public final class CostBench implements AutoCloseable {
         final ThreadTimes before = server.times.get();
         final Turn turn = load.of(server.url);
         if (turn.failed() > 0) {
-            throw new CheckFailed(name + ": " + turn.failed() + " calls failed in one turn");
+            throw new Failure(name + ": " + turn.failed() + " calls failed in one turn");
         }
         return new Sample(
                 turn,

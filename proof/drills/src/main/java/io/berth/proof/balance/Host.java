@@ -2,7 +2,7 @@ package io.berth.proof.balance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.output.Choices;
 import java.io.File;
 import java.io.IOException;

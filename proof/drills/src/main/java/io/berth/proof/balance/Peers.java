@@ -1,7 +1,7 @@
 package io.berth.proof.balance;
 
 import io.berth.bench.latency.ThreadTimes;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.output.PlainText;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
@@ -153,7 +153,7 @@ final class Peers implements AutoCloseable {
         names.put(process.toHandle(), name);
         bed.await(name + " to listen", () -> !process.isAlive() || listens(port));
         if (!process.isAlive()) {
-            throw new CheckFailed(
+            throw new Failure(
                     name
                             + " has exited: "
                             + PlainText.printable(String.join(" ", Files.readAllLines(log))));

@@ -1,6 +1,6 @@
 package io.berth.proof.balance;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class Processes implements AutoCloseable {
     /** Starts a process that the kernel kills when the calling thread exits or the JVM dies. */
     synchronized Process start(final List<String> command, final Path log) throws IOException {
         if (isClosed) {
-            throw new CheckFailed("stopped");
+            throw new Failure("stopped");
         }
         final List<String> bound =
                 new ArrayList<>(List.of(host.program("setpriv"), "--pdeathsig", "KILL"));

@@ -1,7 +1,7 @@
 package io.berth.proof.bookings;
 
-import io.berth.config.BackgroundThread;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Failure;
 import io.berth.proof.load.ClientLoadTarget;
 import io.berth.proof.load.LoadCall;
 import java.time.Duration;
@@ -56,10 +56,10 @@ final class Callers implements AutoCloseable {
         return ends;
     }
 
-    /** Returns the number of finished calls. Throws {@link CheckFailed} if any call failed. */
+    /** Returns the number of finished calls. Throws {@link Failure} if any call failed. */
     int completed() {
         if (failure != null) {
-            throw new CheckFailed(failure);
+            throw new Failure(failure);
         }
         return ended;
     }

@@ -2,7 +2,7 @@ package io.berth.proof.bookings;
 
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.output.ReportText;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
@@ -187,7 +187,7 @@ public final class SharingBench extends Harness {
                                         .flatMap(process -> process.info().totalCpuDuration())
                                         .orElseThrow(
                                                 () ->
-                                                        new CheckFailed(
+                                                        new Failure(
                                                                 "cannot read the CPU time of "
                                                                         + node.name())))
                 .mapToLong(Duration::toMillis)

@@ -6,8 +6,8 @@ import io.berth.client.warmup.WarmUpSettings;
 import io.berth.code.FileTrees;
 import io.berth.config.JdkAccess;
 import io.berth.control.ControlJson;
+import io.berth.errors.Failure;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.local.LocalCluster;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Harness;
@@ -100,7 +100,7 @@ public final class Build implements AutoCloseable {
     private synchronized void start(final List<String> options, final Map<String, String> defaults)
             throws IOException {
         if (isClosed) {
-            throw new CheckFailed("stopped");
+            throw new Failure("stopped");
         }
         if (port == 0) {
             port = new FreePorts().next();
@@ -121,13 +121,13 @@ public final class Build implements AutoCloseable {
                 .join();
         if (process.isAlive()) {
             process.destroy();
-            throw new CheckFailed(
+            throw new Failure(
                     "%s did not start a cluster within %d s"
                             .formatted(name, Harness.LIMIT.toSeconds()));
         }
         if (process.exitValue() != 0 || !LocalCluster.isIn(directory)) {
             final String output = new String(Files.readAllBytes(log), UTF_8).strip();
-            throw new CheckFailed(
+            throw new Failure(
                     name
                             + " did not start a cluster: "
                             + output.substring(output.lastIndexOf('\n') + 1));
@@ -199,7 +199,7 @@ public final class Build implements AutoCloseable {
             if (isRefused || http.getHeaderField("X-Amz-Function-Error") != null) {
                 final String reason =
                         new String(response, 0, Math.min(response.length, MAX_REASON), UTF_8);
-                throw new CheckFailed(
+                throw new Failure(
                         "%s %s failed on %s with HTTP %d: %s"
                                 .formatted(method, path, name, status, reason.replace('\n', ' ')));
             }

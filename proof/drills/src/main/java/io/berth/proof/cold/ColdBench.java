@@ -1,7 +1,7 @@
 package io.berth.proof.cold;
 
 import io.berth.bench.latency.RoundRunner.Results;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.proof.harness.Harness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -144,7 +144,7 @@ public final class ColdBench extends Harness {
         try {
             calls.forEach(CompletableFuture::join);
         } catch (final CompletionException failed) {
-            throw new CheckFailed(failed.getCause().getMessage(), failed);
+            throw new Failure(failed.getCause().getMessage(), failed);
         }
         final double ms = (System.nanoTime() - fromNs) / 1e6;
         for (final String name : names) {

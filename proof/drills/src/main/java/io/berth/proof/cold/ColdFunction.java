@@ -3,8 +3,8 @@ package io.berth.proof.cold;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.Archive;
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

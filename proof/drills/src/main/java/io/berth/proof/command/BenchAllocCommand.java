@@ -1,6 +1,6 @@
 package io.berth.proof.command;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
@@ -82,11 +82,10 @@ public final class BenchAllocCommand extends ReportingCommand {
         result.print(out);
         writeJson(report(settings, result));
         if (result.ended() > 0) {
-            throw new CheckFailed(result.ended() + " calls did not complete");
+            throw new Failure(result.ended() + " calls did not complete");
         }
         if (noCollection && result.collectionsOfNodes() > 0) {
-            throw new CheckFailed(
-                    "nodes collected garbage " + result.collectionsOfNodes() + " times");
+            throw new Failure("nodes collected garbage " + result.collectionsOfNodes() + " times");
         }
     }
 

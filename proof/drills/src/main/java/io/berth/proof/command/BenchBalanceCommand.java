@@ -1,12 +1,12 @@
 package io.berth.proof.command;
 
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.Choices;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
@@ -75,7 +75,7 @@ final class BenchBalanceCommand extends ReportingCommand {
         try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
             report = bench.run(parts);
         } catch (final IOException ex) {
-            throw new CheckFailed(Errors.reason(ex), ex);
+            throw new Failure(Errors.reason(ex), ex);
         } finally {
             progress.clear();
         }
@@ -88,7 +88,7 @@ final class BenchBalanceCommand extends ReportingCommand {
         json.put("failures", report.failures());
         writeJson(json);
         if (!report.failures().isEmpty()) {
-            throw new CheckFailed("calls failed: " + String.join("; ", report.failures()));
+            throw new Failure("calls failed: " + String.join("; ", report.failures()));
         }
     }
 

@@ -2,14 +2,14 @@ package io.berth.proof.command;
 
 import io.berth.bench.latency.LatencyPlan;
 import io.berth.bench.latency.PairedRatio;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.MegabytesConverter;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.Choices;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;
@@ -107,7 +107,7 @@ final class BenchColdCommand extends ReportingCommand {
         try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
             bench.run(parts, own);
         } catch (final IOException ex) {
-            throw new CheckFailed(Errors.reason(ex), ex);
+            throw new Failure(Errors.reason(ex), ex);
         } finally {
             progress.clear();
             if (!bench.rows().isEmpty()) {

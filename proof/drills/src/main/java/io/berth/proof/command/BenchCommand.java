@@ -13,16 +13,16 @@ import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProvider;
 import io.berth.client.InvokeClientContext;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.Subcommands;
-import io.berth.ops.UserError;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.DurationConverter;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.ReportingCommand;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.ReportText;
@@ -269,8 +269,7 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
             failed = false;
             return report;
         } catch (final IllegalStateException ex) {
-            throw new CheckFailed(
-                    ex.getMessage() + (temporary ? "; logs are in " + place : ""), ex);
+            throw new Failure(ex.getMessage() + (temporary ? "; logs are in " + place : ""), ex);
         } finally {
             progress.clear();
             if (temporary && failed) {

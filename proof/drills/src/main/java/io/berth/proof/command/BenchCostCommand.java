@@ -7,11 +7,11 @@ import static io.berth.proof.balance.CostBench.NGINX;
 import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.bench.latency.ThreadTimes;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
@@ -148,7 +148,7 @@ final class BenchCostCommand extends ReportingCommand {
         try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
             return bench.run();
         } catch (final IOException ex) {
-            throw new CheckFailed(Errors.reason(ex), ex);
+            throw new Failure(Errors.reason(ex), ex);
         } finally {
             progress.clear();
         }

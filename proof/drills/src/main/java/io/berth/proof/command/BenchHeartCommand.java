@@ -10,11 +10,11 @@ import io.berth.bench.StateSizes;
 import io.berth.bench.StormResult;
 import io.berth.bench.Target;
 import io.berth.bench.Targets;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.ReportingCommand;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.JsonReport;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ProgressLine;
@@ -131,7 +131,7 @@ public final class BenchHeartCommand extends ReportingCommand {
         try {
             return new HeartBench(settings, progress::update).run();
         } catch (final IllegalStateException ex) {
-            throw new CheckFailed(ex.getMessage(), ex);
+            throw new Failure(ex.getMessage(), ex);
         } finally {
             progress.clear();
         }

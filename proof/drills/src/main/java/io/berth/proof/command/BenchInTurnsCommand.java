@@ -1,11 +1,11 @@
 package io.berth.proof.command;
 
 import io.berth.bench.Target;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
-import io.berth.ops.output.Errors;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.harness.Harness;
@@ -37,7 +37,7 @@ abstract class BenchInTurnsCommand extends ReportingCommand {
         try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
             targets = run.of(bench);
         } catch (final IOException ex) {
-            throw new CheckFailed(Errors.reason(ex), ex);
+            throw new Failure(Errors.reason(ex), ex);
         } finally {
             progress.clear();
         }

@@ -1,6 +1,6 @@
 package io.berth.proof.command;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
@@ -101,7 +101,7 @@ public final class BenchSnapshotCommand extends ReportingCommand {
         report.putAll(result.toMap());
         writeJson(report);
         if (!result.isSound()) {
-            throw new CheckFailed(
+            throw new Failure(
                     result.completed()
                             + " of "
                             + result.invocations()

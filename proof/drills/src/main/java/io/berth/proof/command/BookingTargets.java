@@ -2,7 +2,7 @@ package io.berth.proof.command;
 
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.bookings.SharingBench;
@@ -41,7 +41,7 @@ final class BookingTargets {
         try (Cleanup cleanup = new Cleanup("berth-end-failover", bench::close)) {
             final FailoverReport report = bench.run();
             if (!report.holds()) {
-                throw new CheckFailed("the failover test failed: " + report.complaint());
+                throw new Failure("the failover test failed: " + report.complaint());
             }
             return PairedRatio.of(report.rounds().stream().mapToDouble(FailoverRound::gapMs))
                     .atMost(50, "longest ms without a result while the leader is killed");

@@ -1,6 +1,6 @@
 package io.berth.proof.command;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
@@ -99,7 +99,7 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
         report.print(out);
         writeJson(report.toMap());
         if (!report.holds()) {
-            throw new CheckFailed("the demo failed: " + report.complaint());
+            throw new Failure("the demo failed: " + report.complaint());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.berth.proof.command;
 
 import io.berth.client.AdminClient;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
@@ -156,7 +156,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                         .map(DrillReport::name)
                         .toList();
         if (!failed.isEmpty()) {
-            throw new CheckFailed("failed: " + String.join(", ", failed));
+            throw new Failure("failed: " + String.join(", ", failed));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.berth.proof.command;
 
+import io.berth.errors.Failure;
 import io.berth.explore.Exploration;
 import io.berth.explore.ExploreSettings;
 import io.berth.explore.Explorer;
@@ -7,7 +8,6 @@ import io.berth.explore.Scenario;
 import io.berth.explore.Scenarios;
 import io.berth.explore.Violation;
 import io.berth.explore.Walker;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.Output;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
@@ -226,7 +226,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
                                         tampering,
                                         out::println));
         if (failure != null) {
-            throw new CheckFailed(failure);
+            throw new Failure(failure);
         }
         out.println("all checks passed, and the cluster became idle");
     }
@@ -288,7 +288,7 @@ public final class ExploreCommand extends ReportingCommand implements ProofComma
     private void finish(final Map<String, Object> report, final List<String> failed) {
         writeJson(report);
         if (!failed.isEmpty()) {
-            throw new CheckFailed("violation found in " + String.join(", ", failed));
+            throw new Failure("violation found in " + String.join(", ", failed));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.berth.proof.command;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.ProofCommand;
-import io.berth.ops.UserError;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
@@ -151,7 +151,7 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
             FailoverPlot.write(plot, report);
         }
         if (!report.holds()) {
-            throw new CheckFailed("the failover test failed: " + report.complaint());
+            throw new Failure("the failover test failed: " + report.complaint());
         }
     }
 

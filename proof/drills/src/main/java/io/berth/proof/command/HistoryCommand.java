@@ -1,13 +1,13 @@
 package io.berth.proof.command;
 
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
 import io.berth.history.HistoryReport;
 import io.berth.history.Promise;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.Subcommands;
-import io.berth.ops.UserError;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.worker.history.HistoryDirectory;
 import io.berth.worker.history.HistoryException;
@@ -86,7 +86,7 @@ public final class HistoryCommand implements ProofCommand {
             out.println(report.toText());
             writeJson(report.toMap());
             if (!report.holds()) {
-                throw new CheckFailed("the history violates a guarantee: " + report.complaint());
+                throw new Failure("the history violates a guarantee: " + report.complaint());
             }
         }
     }

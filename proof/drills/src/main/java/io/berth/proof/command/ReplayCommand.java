@@ -1,7 +1,7 @@
 package io.berth.proof.command;
 
 import io.berth.client.ClusterHandle;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
@@ -202,7 +202,7 @@ public final class ReplayCommand extends ReportingCommand implements ProofComman
             report.plot(plot);
         }
         if (!report.holds()) {
-            throw new CheckFailed("the replay failed: " + report.complaint());
+            throw new Failure("the replay failed: " + report.complaint());
         }
     }
 

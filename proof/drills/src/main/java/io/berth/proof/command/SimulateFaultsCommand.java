@@ -1,9 +1,9 @@
 package io.berth.proof.command;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.Output;
 import io.berth.ops.ProofCommand;
-import io.berth.ops.UserError;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
@@ -158,10 +158,10 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
             sweep.run(threads);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CheckFailed("interrupted", e);
+            throw new Failure("interrupted", e);
         }
         if (sweep.totals().failed() > 0) {
-            throw new CheckFailed(sweep.totals().failed() + " seeds failed");
+            throw new Failure(sweep.totals().failed() + " seeds failed");
         }
     }
 
@@ -250,7 +250,7 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
             failure.tail().forEach(out::println);
             out.println("fails at entry " + failure.entries() + ": " + failure.reason());
             writeJson(report(failure));
-            throw new CheckFailed(
+            throw new Failure(
                     read.isSame(failure)
                             ? "the history reproduces the failure"
                             : "the history fails in a different way than recorded");

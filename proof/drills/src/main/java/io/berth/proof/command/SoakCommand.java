@@ -1,7 +1,7 @@
 package io.berth.proof.command;
 
 import io.berth.client.ClusterHandle;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
@@ -171,7 +171,7 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
             SoakPlot.writePercentiles(percentiles, result);
         }
         if (!result.holds(minCompletedPercent)) {
-            throw new CheckFailed(result.complaint(minCompletedPercent));
+            throw new Failure(result.complaint(minCompletedPercent));
         }
     }
 

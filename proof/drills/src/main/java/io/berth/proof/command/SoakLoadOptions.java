@@ -199,7 +199,7 @@ final class SoakLoadOptions {
         try {
             return new DurationConverter().convert(text);
         } catch (final TypeConversionException ex) {
-            throw new io.berth.ops.UserError(option + ": " + ex.getMessage(), ex);
+            throw new io.berth.errors.UserError(option + ": " + ex.getMessage(), ex);
         }
     }
 }

@@ -3,10 +3,10 @@ package io.berth.proof.disk;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.code.FileTrees;
+import io.berth.errors.Failure;
 import io.berth.node.disk.Scrub;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.EpochFiles;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.cluster.ClusterBackup;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.local.LocalCluster;
@@ -61,7 +61,7 @@ public final class CorruptionDrill {
                     try {
                         new CorruptionDrill(ctx).run(cases);
                     } catch (final IOException failure) {
-                        throw new CheckFailed("the drill cannot continue: " + failure, failure);
+                        throw new Failure("the drill cannot continue: " + failure, failure);
                     }
                 });
     }

@@ -1,7 +1,7 @@
 package io.berth.proof.disk;
 
+import io.berth.errors.Failure;
 import io.berth.node.NodeOperations;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
@@ -132,7 +132,7 @@ public final class PowerLossDrill {
                 lostPages += disk.losePower(random, random.nextInt(3) * 0.35);
             }
         } catch (final IOException failure) {
-            throw new CheckFailed("the disks cannot be replaced: " + failure.getMessage(), failure);
+            throw new Failure("the disks cannot be replaced: " + failure.getMessage(), failure);
         } finally {
             hasPower = false;
         }
@@ -164,7 +164,7 @@ public final class PowerLossDrill {
                 withdrawnKeys.add(name);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHANGE_PAUSE_MS));
             }
-        } catch (final CheckFailed ignored) {
+        } catch (final Failure ignored) {
             // The power has failed.
         }
     }
@@ -175,7 +175,7 @@ public final class PowerLossDrill {
                 caller.call();
                 calls.incrementAndGet();
             }
-        } catch (final CheckFailed ignored) {
+        } catch (final Failure ignored) {
             // The power has failed.
         }
     }
@@ -215,7 +215,7 @@ public final class PowerLossDrill {
         try (HttpCaller caller = newCaller()) {
             caller.call();
             return !ctx.operator().cellEpoch().isProvenBack();
-        } catch (final CheckFailed notYet) {
+        } catch (final Failure notYet) {
             return false;
         }
     }

@@ -1,6 +1,6 @@
 package io.berth.proof.drill;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.ops.local.Signal;
 import io.berth.proof.disk.CorruptionDrill;
 import io.berth.proof.disk.PowerLossDrill;

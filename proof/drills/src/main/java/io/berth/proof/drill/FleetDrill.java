@@ -1,7 +1,7 @@
 package io.berth.proof.drill;
 
 import io.berth.client.WorkerInfo;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
@@ -164,7 +164,7 @@ public final class FleetDrill {
             final long startNs = System.nanoTime();
             try {
                 caller.call();
-            } catch (final CheckFailed failure) {
+            } catch (final Failure failure) {
                 failures.add(failure.getMessage());
             }
             longestNs.accumulateAndGet(System.nanoTime() - startNs, Math::max);

@@ -3,8 +3,8 @@ package io.berth.proof.drill;
 import io.berth.client.CellStatus;
 import io.berth.client.FunctionInfo;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.ops.cluster.NodeView;
 import io.berth.ops.cluster.RollingRestart;
 import io.berth.ops.local.LocalCluster;
@@ -468,7 +468,7 @@ public final class NodeDrills {
     private static boolean isAnswered(final DrillContext ctx) {
         try {
             return ctx.newOperator().status().initialised();
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             return false;
         }
     }

@@ -2,7 +2,7 @@ package io.berth.proof.drill;
 
 import io.berth.client.CellEpochInfo;
 import io.berth.client.WorkerInfo;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cluster.ClusterBackup;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.EpochTool;
@@ -180,7 +180,7 @@ public final class RestoreDrill {
         try {
             return Files.createTempDirectory("berth-restore-");
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot make a directory for backups: " + ex.getMessage(), ex);
+            throw new Failure("cannot make a directory for backups: " + ex.getMessage(), ex);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.berth.proof.drill;
 
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Drill;

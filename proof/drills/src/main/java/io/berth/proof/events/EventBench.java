@@ -7,12 +7,12 @@ import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FunctionRuntime;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Failure;
 import io.berth.events.NewEvent;
 import io.berth.events.Page;
 import io.berth.events.StoreLimits;
 import io.berth.front.http.Request;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Harness;
@@ -152,7 +152,7 @@ public final class EventBench extends Harness {
                 .thenAccept(
                         outcome -> {
                             if (!outcome.isAccepted()) {
-                                throw new CheckFailed("the store responded with " + outcome);
+                                throw new Failure("the store responded with " + outcome);
                             }
                         });
     }

@@ -1,6 +1,6 @@
 package io.berth.proof.events;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cluster.NodeFiles;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
@@ -125,8 +125,7 @@ public final class EventDrills {
                     disk.losePower(random, random.nextInt(3) * 0.35);
                 }
             } catch (final IOException failure) {
-                throw new CheckFailed(
-                        "the disks cannot be replaced: " + failure.getMessage(), failure);
+                throw new Failure("the disks cannot be replaced: " + failure.getMessage(), failure);
             }
             startAll();
         }

@@ -1,6 +1,7 @@
 package io.berth.proof.events;
 
 import io.berth.client.FunctionSettings;
+import io.berth.errors.Failure;
 import io.berth.events.Counts;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
@@ -9,7 +10,6 @@ import io.berth.events.Page;
 import io.berth.events.RetryPolicy;
 import io.berth.events.StoreLimits;
 import io.berth.events.Target;
-import io.berth.ops.CheckFailed;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.FunctionJar;
@@ -114,7 +114,7 @@ final class EventLoad implements AutoCloseable {
                     accepted.put(
                             name,
                             caller.sendEvent(request, attempt, "\"" + name + ' ' + runs + '"'));
-                } catch (final CheckFailed notAccepted) {
+                } catch (final Failure notAccepted) {
                     retries.incrementAndGet();
                 }
                 LockSupport.parkNanos(periodNs);
@@ -131,7 +131,7 @@ final class EventLoad implements AutoCloseable {
                             .url(number % ctx.cluster().frontEnds().processes().size());
             try (HttpCaller caller = new HttpCaller(HttpCaller.invocations(url, SYNCHRONOUS))) {
                 caller.call();
-            } catch (final CheckFailed ignored) {
+            } catch (final Failure ignored) {
                 // These calls only have to be metered if they ran.
             }
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1) / ctx.settings().ratePerSecond());
@@ -199,8 +199,7 @@ final class EventLoad implements AutoCloseable {
         try (Stream<String> lines = Files.lines(runs)) {
             recorded = lines.collect(Collectors.groupingBy(line -> line, Collectors.counting()));
         } catch (final IOException failure) {
-            throw new CheckFailed(
-                    "no function has recorded a run: " + failure.getMessage(), failure);
+            throw new Failure("no function has recorded a run: " + failure.getMessage(), failure);
         }
         final List<String> wrong = new ArrayList<>();
         int uncertain = 0;

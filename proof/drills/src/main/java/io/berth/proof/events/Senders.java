@@ -1,6 +1,6 @@
 package io.berth.proof.events;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +59,7 @@ final class Senders {
         try {
             all.forEach(CompletableFuture::join);
         } catch (final CompletionException failure) {
-            throw new CheckFailed(String.valueOf(failure.getCause().getMessage()), failure);
+            throw new Failure(String.valueOf(failure.getCause().getMessage()), failure);
         }
         return sent.sum();
     }
@@ -83,7 +83,7 @@ final class Senders {
         }
         free.acquireUninterruptibly(window);
         if (failed.get() != null) {
-            throw new CheckFailed(String.valueOf(failed.get().getMessage()), failed.get());
+            throw new Failure(String.valueOf(failed.get().getMessage()), failed.get());
         }
         return sent;
     }

@@ -4,7 +4,7 @@ import io.berth.bench.latency.ClusterLoader;
 import io.berth.bench.latency.EchoNode;
 import io.berth.bench.latency.OperationDriver;
 import io.berth.bench.latency.OperationListener;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
@@ -49,7 +49,7 @@ final class SyncedEcho implements OperationListener, AutoCloseable {
             isSent = isSent || driver.offer(operation);
             driver.idle(idle, driver.poll(this), LONGEST_WAIT_NS);
             if (System.nanoTime() - startNs > Harness.LIMIT.toNanos()) {
-                throw new CheckFailed("the echo cluster does not respond");
+                throw new Failure("the echo cluster does not respond");
             }
         }
         operation += OperationDriver.MAX_OUTSTANDING;

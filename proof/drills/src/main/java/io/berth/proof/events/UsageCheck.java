@@ -1,10 +1,10 @@
 package io.berth.proof.events;
 
+import io.berth.errors.Failure;
 import io.berth.events.UsageClient;
 import io.berth.events.usage.Usage;
 import io.berth.history.HistoryReader;
 import io.berth.history.RunTotals;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.DrillContext;
@@ -40,7 +40,7 @@ final class UsageCheck implements AutoCloseable {
         try {
             histories = new HistoryDirectory(Files.createTempDirectory("berth-usage"));
         } catch (final IOException failure) {
-            throw new CheckFailed(
+            throw new Failure(
                     "cannot create a temporary directory: " + failure.getMessage(), failure);
         }
         cluster.workerProperty("berth.worker.history.dir", histories.path().toString());

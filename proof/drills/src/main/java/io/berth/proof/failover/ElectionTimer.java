@@ -1,7 +1,7 @@
 package io.berth.proof.failover;
 
 import io.aeron.cluster.ElectionState;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.NodeProbe;
 import java.util.List;

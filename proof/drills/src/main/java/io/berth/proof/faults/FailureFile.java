@@ -2,8 +2,8 @@ package io.berth.proof.faults;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.ops.output.JsonReport;
 import io.berth.simulation.SimulationHistory;
 import java.io.IOException;

@@ -8,8 +8,8 @@ import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FileTrees;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.watch.ProcFiles;
@@ -126,7 +126,7 @@ public final class FrontEndBench extends Harness {
         try (HttpCaller caller = new HttpCaller(subjects.get(subject))) {
             caller.call();
             return true;
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             if (ex.getCause() instanceof ConnectException) {
                 return false;
             }
@@ -231,7 +231,7 @@ public final class FrontEndBench extends Harness {
 
     private static PairedRatio ratio(final double[] of, final double[] to) {
         if (Arrays.stream(to).anyMatch(rate -> rate == 0)) {
-            throw new CheckFailed("a server completed no call in its turn: use a longer --warm-up");
+            throw new Failure("a server completed no call in its turn: use a longer --warm-up");
         }
         return PairedRatio.of(of, to);
     }

@@ -2,7 +2,7 @@ package io.berth.proof.front;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -83,7 +83,7 @@ public final class HttpCaller implements AutoCloseable {
             }
             return answer;
         } catch (final IOException ex) {
-            throw new CheckFailed(url + ": " + ex.getMessage(), ex);
+            throw new Failure(url + ": " + ex.getMessage(), ex);
         }
     }
 

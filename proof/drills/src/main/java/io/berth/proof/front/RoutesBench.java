@@ -8,7 +8,7 @@ import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.FunctionSettings;
 import io.berth.code.CodeClient;
 import io.berth.code.FileTrees;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.proof.harness.Harness;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
@@ -171,7 +171,7 @@ exports.handler = async (event) => ({
                                     .getBytes(UTF_8));
             final String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
             if (!response.startsWith("HTTP/1.1 200")) {
-                throw new CheckFailed(
+                throw new Failure(
                         "the route does not work: " + response.lines().findFirst().orElse(""));
             }
             return response.substring(response.indexOf("\r\n\r\n")).strip();
@@ -181,8 +181,7 @@ exports.handler = async (event) => ({
     private static Turn turn(final Subject subject, final int connections) throws IOException {
         final Turn turn = subject.wrk.run(subject.url, connections, 1);
         if (turn.failed() > 0 || turn.callsPerSecond() == 0) {
-            throw new CheckFailed(
-                    subject.name + ": " + turn.failed() + " calls failed in one turn");
+            throw new Failure(subject.name + ": " + turn.failed() + " calls failed in one turn");
         }
         return turn;
     }

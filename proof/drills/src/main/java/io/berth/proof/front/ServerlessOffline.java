@@ -1,7 +1,7 @@
 package io.berth.proof.front;
 
+import io.berth.errors.Failure;
 import io.berth.front.access.AccessKey;
-import io.berth.ops.CheckFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ final class ServerlessOffline implements AutoCloseable {
 
     void failIfEnded() {
         if (!process.isAlive()) {
-            throw new CheckFailed("serverless-offline exited with code " + process.exitValue());
+            throw new Failure("serverless-offline exited with code " + process.exitValue());
         }
     }
 

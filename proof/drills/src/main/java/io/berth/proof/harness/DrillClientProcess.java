@@ -1,8 +1,8 @@
 package io.berth.proof.harness;
 
 import io.berth.client.InvokeClientContext;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
@@ -93,7 +93,7 @@ public final class DrillClientProcess implements AutoCloseable {
                         limit,
                         () -> isThere() && calls.get(Counter.STARTED_NS) != 0 || !isRunning());
         if (!started || calls == null || calls.get(Counter.STARTED_NS) == 0) {
-            throw new CheckFailed(
+            throw new Failure(
                     "%s did not start within %d s: %s"
                             .formatted(name, limit.toSeconds(), process.lastLogLine()));
         }
@@ -120,18 +120,18 @@ public final class DrillClientProcess implements AutoCloseable {
     /** Returns the client's counters and calls, which stay readable after it exits. */
     public DrillClientFile calls() {
         if (!isThere()) {
-            throw new CheckFailed(name + " has no status file yet: " + process.lastLogLine());
+            throw new Failure(name + " has no status file yet: " + process.lastLogLine());
         }
         return calls;
     }
 
-    /** Waits until {@code count} more calls finish, or throws {@link CheckFailed} on timeout. */
+    /** Waits until {@code count} more calls finish, or throws {@link Failure} on timeout. */
     public void awaitMoreEnds(final int count, final Duration limit) {
         final long wanted = calls().get(Counter.ENDED) + count;
         Await.until(limit, () -> calls.get(Counter.ENDED) >= wanted || !isRunning());
         final long missing = wanted - calls.get(Counter.ENDED);
         if (missing > 0) {
-            throw new CheckFailed(
+            throw new Failure(
                     "%s: %d of %d calls did not finish within %d s; last log line: %s"
                             .formatted(
                                     name,

@@ -22,7 +22,7 @@ public final class DrillLoad extends BackgroundLoad {
         this.calls = calls;
     }
 
-    /** Waits until {@code count} more calls finish, or throws {@link CheckFailed} on timeout. */
+    /** Waits until {@code count} more calls finish, or throws {@link Failure} on timeout. */
     public void awaitMoreEnds(final int count) {
         awaitMoreEnds(count, Harness.LIMIT);
     }

@@ -1,6 +1,6 @@
 package io.berth.proof.harness;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalCluster;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +43,7 @@ public final class DrillRunner implements AutoCloseable {
             try {
                 drill.body().accept(ctx);
                 ctx.checkSoundness();
-            } catch (final CheckFailed ex) {
+            } catch (final Failure ex) {
                 ctx.violation(ex.getMessage());
             }
             return ctx.report(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs));
@@ -52,7 +52,7 @@ public final class DrillRunner implements AutoCloseable {
 
     private synchronized DrillContext begin(final Drill drill) {
         if (closed) {
-            throw new CheckFailed("stopped");
+            throw new Failure("stopped");
         }
         current = new DrillContext(settings, drill.name(), shared, progress);
         return current;

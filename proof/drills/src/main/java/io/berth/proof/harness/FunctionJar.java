@@ -1,6 +1,6 @@
 package io.berth.proof.harness;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,13 +18,13 @@ public final class FunctionJar {
         try (InputStream in = handler.getResourceAsStream("/" + entry);
                 JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             if (in == null) {
-                throw new CheckFailed("no class " + entry + " to put in a jar");
+                throw new Failure("no class " + entry + " to put in a jar");
             }
             out.putNextEntry(new JarEntry(entry));
             in.transferTo(out);
             out.closeEntry();
         } catch (final IOException ex) {
-            throw new CheckFailed("cannot create " + jar + ": " + ex.getMessage(), ex);
+            throw new Failure("cannot create " + jar + ": " + ex.getMessage(), ex);
         }
         return jar + "#" + handler.getName();
     }

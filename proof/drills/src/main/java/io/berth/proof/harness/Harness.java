@@ -4,10 +4,10 @@ import io.berth.bench.latency.RoundRunner;
 import io.berth.client.CellStatus;
 import io.berth.client.FunctionSettings;
 import io.berth.client.WorkerInfo;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.cluster.NodeView;
@@ -126,7 +126,7 @@ public class Harness implements AutoCloseable {
     /**
      * Registers a resource to close with this harness, in reverse order of registration.
      *
-     * @throws CheckFailed if the harness is already closed, after closing the resource.
+     * @throws Failure if the harness is already closed, after closing the resource.
      */
     public final <T extends AutoCloseable> T own(final T part) {
         synchronized (parts) {
@@ -136,7 +136,7 @@ public class Harness implements AutoCloseable {
             }
         }
         CloseHelper.quietClose(part);
-        throw new CheckFailed("stopped");
+        throw new Failure("stopped");
     }
 
     /** Starts a supervisor that restarts nodes and workers when they exit. */
@@ -167,8 +167,7 @@ public class Harness implements AutoCloseable {
         return operator().listWorkers().stream()
                 .filter(info -> info.name().equals(process.name()))
                 .findFirst()
-                .orElseThrow(
-                        () -> new CheckFailed("no worker " + process.name() + " in the state"));
+                .orElseThrow(() -> new Failure("no worker " + process.name() + " in the state"));
     }
 
     /** Sets a tenant's concurrency limit. */
@@ -242,7 +241,7 @@ public class Harness implements AutoCloseable {
 
     public final void failIfClosed() {
         if (closed) {
-            throw new CheckFailed("stopped");
+            throw new Failure("stopped");
         }
     }
 
@@ -251,12 +250,12 @@ public class Harness implements AutoCloseable {
         // Nothing by default.
     }
 
-    /** Waits up to {@link #LIMIT} for a condition, or throws {@link CheckFailed}. */
+    /** Waits up to {@link #LIMIT} for a condition, or throws {@link Failure}. */
     public final void await(final String what, final BooleanSupplier condition) {
         await(LIMIT, () -> what, condition);
     }
 
-    /** Waits for a condition, or throws {@link CheckFailed} with {@code what} in its message. */
+    /** Waits for a condition, or throws {@link Failure} with {@code what} in its message. */
     public final void await(
             final Duration limit, final Supplier<String> what, final BooleanSupplier condition) {
         final boolean holds =
@@ -268,10 +267,10 @@ public class Harness implements AutoCloseable {
                         });
         failIfClosed();
         if (!holds && cluster == null) {
-            throw new CheckFailed("waited " + limit.toSeconds() + " s for " + what.get());
+            throw new Failure("waited " + limit.toSeconds() + " s for " + what.get());
         }
         if (!holds) {
-            throw new CheckFailed(
+            throw new Failure(
                     "waited %d s for %s; nodes: %s%s"
                             .formatted(
                                     limit.toSeconds(),
@@ -299,7 +298,7 @@ public class Harness implements AutoCloseable {
         return text.toString();
     }
 
-    /** Sleeps for {@code time}. Throws {@link CheckFailed} if the harness is closed meanwhile. */
+    /** Sleeps for {@code time}. Throws {@link Failure} if the harness is closed meanwhile. */
     public final void pass(final Duration time) {
         Await.until(time, () -> closed);
         failIfClosed();
@@ -413,7 +412,7 @@ public class Harness implements AutoCloseable {
         while (true) {
             try {
                 return Digests.markAndCompare(operator(), cluster, DIGEST_LIMIT);
-            } catch (final CheckFailed ex) {
+            } catch (final Failure ex) {
                 if (closed || System.nanoTime() - endNs > 0) {
                     throw ex;
                 }
@@ -427,7 +426,7 @@ public class Harness implements AutoCloseable {
      * Checks the cluster's invariants after all calls have finished.
      *
      * @param quiet whether the history must show all slots released.
-     * @throws CheckFailed if a worker is not running.
+     * @throws Failure if a worker is not running.
      */
     public final Soundness judge(final boolean quiet) {
         final boolean digestsEqual = haveOneState();

@@ -1,6 +1,6 @@
 package io.berth.proof.harness;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
@@ -26,7 +26,7 @@ public final class SandboxCount {
         cluster.workers().forEach(worker -> before.put(worker, read(worker)));
     }
 
-    /** Starts counting. Throws {@link CheckFailed} if a worker's counters cannot be read. */
+    /** Starts counting. Throws {@link Failure} if a worker's counters cannot be read. */
     public static SandboxCount of(final LocalCluster cluster) {
         return new SandboxCount(cluster);
     }
@@ -48,7 +48,7 @@ public final class SandboxCount {
         final ProcessIdentity identity = worker.identity().orElse(null);
         final CounterFile counters = CounterFile.read(worker).orElse(null);
         if (identity == null || counters == null || counters.labelled(GONE).isEmpty()) {
-            throw new CheckFailed(
+            throw new Failure(
                     worker.name()
                             + " does not report how many sandboxes stopped or died: "
                             + identity);

@@ -4,9 +4,9 @@ import io.berth.bench.latency.InvokeDriver;
 import io.berth.bench.latency.LoaderCommand;
 import io.berth.bench.latency.SubjectContext;
 import io.berth.client.ClusterHandle;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.node.BerthNode;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.proof.harness.FunctionJar;
@@ -73,7 +73,7 @@ final class InvokeSubject extends BenchCluster {
                             LOOK,
                             () -> cell.status().sandboxesIdle() >= InvokeDriver.OUTSTANDING);
             if (!started) {
-                throw new CheckFailed("the sandboxes did not start");
+                throw new Failure("the sandboxes did not start");
             }
         }
     }

@@ -3,7 +3,7 @@ package io.berth.proof.latency;
 import io.berth.bench.latency.Subject;
 import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProvider;
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

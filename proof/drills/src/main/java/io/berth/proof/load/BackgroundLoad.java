@@ -1,9 +1,9 @@
 package io.berth.proof.load;
 
 import io.berth.client.protocol.ClientCounters;
-import io.berth.config.BackgroundThread;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Failure;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -101,13 +101,13 @@ public class BackgroundLoad implements AutoCloseable {
         }
     }
 
-    /** Waits until {@code count} more calls finish, or throws {@link CheckFailed} on timeout. */
+    /** Waits until {@code count} more calls finish, or throws {@link Failure} on timeout. */
     public void awaitMoreEnds(final int count, final Duration limit) {
         final int wanted = ended() + count;
         Await.until(limit, () -> ended() >= wanted || isOver());
         failIfBroken();
         if (ended() < wanted && !abandoned) {
-            throw new CheckFailed(
+            throw new Failure(
                     "waited %d s for %d calls to finish; %d are missing"
                             .formatted(limit.toSeconds(), count, wanted - ended()));
         }
@@ -116,7 +116,7 @@ public class BackgroundLoad implements AutoCloseable {
     /**
      * Waits at least {@code time}, and until calls finish and {@link #isFlowing} holds.
      *
-     * @throws CheckFailed if that takes longer than {@code limit}.
+     * @throws Failure if that takes longer than {@code limit}.
      */
     public void awaitFlowing(final Duration time, final Duration limit) {
         final long fromNs = System.nanoTime();
@@ -131,7 +131,7 @@ public class BackgroundLoad implements AutoCloseable {
                                                 && isFlowing());
         failIfBroken();
         if (!flows) {
-            throw new CheckFailed(
+            throw new Failure(
                     "the load is backed up: %d of %d calls are open after %d s"
                             .formatted(open(), sent(), limit.toSeconds()));
         }

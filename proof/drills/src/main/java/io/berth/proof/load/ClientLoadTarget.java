@@ -12,7 +12,7 @@ import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.InvokeTool;
 import io.berth.worker.history.History;
 import io.berth.worker.history.StreamHash;
@@ -69,7 +69,7 @@ public final class ClientLoadTarget implements LoadTarget {
         if (!client.workUntil(client::isReady, connectTimeout.toNanos())) {
             final String why = InvokeTool.notReady(client, cluster.ingress(), connectTimeout);
             close();
-            throw new CheckFailed(why);
+            throw new Failure(why);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.berth.proof.load;
 
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import io.berth.schemas.protocol.PlacementKind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
@@ -68,7 +68,7 @@ public final class HttpLoadTarget implements LoadTarget {
     private record Call(int index, String function, String payload, long startNs) {}
 
     /**
-     * Opens the connections, or throws {@link CheckFailed}.
+     * Opens the connections, or throws {@link Failure}.
      *
      * @param payloadBytes the least size of a payload.
      */
@@ -86,7 +86,7 @@ public final class HttpLoadTarget implements LoadTarget {
             final ChannelFuture connected = connect().awaitUninterruptibly();
             if (!connected.isSuccess()) {
                 close();
-                throw new CheckFailed(
+                throw new Failure(
                         "cannot connect to the front end: " + Errors.reason(connected.cause()));
             }
         }

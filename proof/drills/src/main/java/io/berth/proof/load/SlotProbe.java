@@ -1,6 +1,6 @@
 package io.berth.proof.load;
 
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import java.time.Duration;
 import java.util.List;
 

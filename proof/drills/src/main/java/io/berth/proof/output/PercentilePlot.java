@@ -1,7 +1,7 @@
 package io.berth.proof.output;
 
-import io.berth.ops.UserError;
-import io.berth.ops.output.Errors;
+import io.berth.errors.Errors;
+import io.berth.errors.UserError;
 import io.berth.proof.load.LatencySummary;
 import java.io.IOException;
 import java.math.BigDecimal;

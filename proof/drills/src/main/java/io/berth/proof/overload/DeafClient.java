@@ -4,8 +4,8 @@ import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.transport.ClientDriver;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.schemas.protocol.ClientGoodbyeEncoder;
 import io.berth.schemas.protocol.ClientHelloEncoder;
 import io.berth.schemas.protocol.ClientResyncEncoder;
@@ -143,7 +143,7 @@ final class DeafClient implements AutoCloseable {
                             return is.getAsBoolean();
                         });
         if (!came) {
-            throw new CheckFailed("the raw client timed out waiting for " + what);
+            throw new Failure("the raw client timed out waiting for " + what);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.berth.proof.overload;
 
 import io.berth.client.CellStatus;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.Harness;
@@ -85,7 +85,7 @@ final class QueueWatch {
             final CellStatus status = ctx.operator().status();
             mostQueued = Math.max(mostQueued, status.queued());
             mostInFlight = Math.max(mostInFlight, status.inFlight());
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             statusMissed++;
         }
         slowestStatusMs = Math.max(slowestStatusMs, Harness.msSince(askedNs));

@@ -1,6 +1,6 @@
 package io.berth.proof.partition;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.ProcessPlaces;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         return filtered.isPresent() ? filtered : trial();
     }
 
-    /** Creates a namespace for each place. On failure, cleans up and throws {@link CheckFailed}. */
+    /** Creates a namespace for each place. On failure, cleans up and throws {@link Failure}. */
     public static NetworkNamespaces create(final List<String> places) {
         if (places.isEmpty() || places.size() > MAX_PLACES) {
             throw new IllegalArgumentException("1 to " + MAX_PLACES + " places");
@@ -58,9 +58,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         final AddressRange range =
                 AddressRange.unused(routes(), new Random())
                         .orElseThrow(
-                                () ->
-                                        new CheckFailed(
-                                                "no unused private address range is available"));
+                                () -> new Failure("no unused private address range is available"));
         final NetworkNamespaces network = new NetworkNamespaces(range, places);
         try {
             network.build();
@@ -118,7 +116,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
                 namespace(place));
     }
 
-    /** Runs a command in a place's namespace. Throws {@link CheckFailed} if the command fails. */
+    /** Runs a command in a place's namespace. Throws {@link Failure} if the command fails. */
     void runAt(final String place, final String... command) {
         final List<String> words =
                 new ArrayList<>(OUTSIDE.equals(place) ? List.of() : launcher(place));

@@ -1,7 +1,7 @@
 package io.berth.proof.partition;
 
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
@@ -210,7 +210,7 @@ final class PartitionedFleet {
                                 () -> cluster.workers().stream().allMatch(this::isActive));
         clientGoesOn(healedNs);
         if (!isBack) {
-            throw new CheckFailed(scenario + ": the cluster did not recover, so the drill stops");
+            throw new Failure(scenario + ": the cluster did not recover, so the drill stops");
         }
     }
 

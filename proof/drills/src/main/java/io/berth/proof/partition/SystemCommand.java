@@ -1,6 +1,6 @@
 package io.berth.proof.partition;
 
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public record SystemCommand(int exit, String output) {
         return run(command, "");
     }
 
-    /** Runs a command and returns its output. Throws {@link CheckFailed} if the command fails. */
+    /** Runs a command and returns its output. Throws {@link Failure} if the command fails. */
     public static String mustRun(final List<String> command) {
         return mustRun(command, "");
     }
@@ -34,7 +34,7 @@ public record SystemCommand(int exit, String output) {
     static String mustRun(final List<String> command, final String input) {
         final SystemCommand done = run(command, input);
         if (!done.succeeded()) {
-            throw new CheckFailed("'" + String.join(" ", command) + "' failed: " + done.reason());
+            throw new Failure("'" + String.join(" ", command) + "' failed: " + done.reason());
         }
         return done.output;
     }
@@ -64,14 +64,14 @@ public record SystemCommand(int exit, String output) {
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(LIMIT_S, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new CheckFailed("'" + String.join(" ", command) + "' did not exit in time");
+                throw new Failure("'" + String.join(" ", command) + "' did not exit in time");
             }
             return new SystemCommand(process.exitValue(), output);
         } catch (final IOException ex) {
             return new SystemCommand(NOT_FOUND, ex.getMessage());
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
-            throw new CheckFailed("interrupted while '" + String.join(" ", command) + "' ran", ex);
+            throw new Failure("interrupted while '" + String.join(" ", command) + "' ran", ex);
         }
     }
 

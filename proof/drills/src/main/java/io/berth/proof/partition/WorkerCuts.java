@@ -1,7 +1,7 @@
 package io.berth.proof.partition;
 
 import io.berth.client.WorkerInfo;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.DrillContext;

@@ -10,7 +10,7 @@ import io.berth.client.InvocationFuture;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.code.FunctionRuntime;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.watch.ProcFiles;
@@ -162,7 +162,7 @@ public final class PerSandboxBench extends Harness {
         for (final InvocationFuture call :
                 Stream.generate(() -> client.invoke(function, wait)).limit(calls).toList()) {
             if (!call.join().isOk()) {
-                throw new CheckFailed(call.join().toString());
+                throw new Failure(call.join().toString());
             }
         }
         return (System.nanoTime() - fromNs) / 1e6;

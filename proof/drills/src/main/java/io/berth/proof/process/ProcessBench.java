@@ -7,8 +7,8 @@ import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationResult;
 import io.berth.code.FunctionRuntime;
-import io.berth.ops.CheckFailed;
-import io.berth.ops.UserError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
@@ -175,11 +175,11 @@ public final class ProcessBench extends Harness {
             final long tookNs = System.nanoTime() - fromNs;
             process.onExit().join();
             if (!hasImported) {
-                throw new CheckFailed(python + " did not import the handler");
+                throw new Failure(python + " did not import the handler");
             }
             return tookNs;
         } catch (final IOException problem) {
-            throw new CheckFailed(python + ": " + problem.getMessage(), problem);
+            throw new Failure(python + ": " + problem.getMessage(), problem);
         }
     }
 
@@ -189,7 +189,7 @@ public final class ProcessBench extends Harness {
         final InvocationResult result = client.invoke(function, PAYLOAD).join();
         final long tookNs = System.nanoTime() - fromNs;
         if (!result.isOk() || !Arrays.equals(PAYLOAD, result.orThrow())) {
-            throw new CheckFailed(function + ": " + result);
+            throw new Failure(function + ": " + result);
         }
         return tookNs;
     }

@@ -9,7 +9,7 @@ import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.code.SourceTree;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalCluster;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.FunctionJar;
@@ -75,7 +75,7 @@ public final class ProcessFunctions {
                     "app.handler",
                     new SourceTree(written).pack(cluster.directory().resolve("code.zip")));
         } catch (final IOException problem) {
-            throw new CheckFailed("cannot deploy " + file + ": " + problem.getMessage(), problem);
+            throw new Failure("cannot deploy " + file + ": " + problem.getMessage(), problem);
         }
     }
 
@@ -88,7 +88,7 @@ public final class ProcessFunctions {
             return store(
                     cluster, function, FunctionRuntime.HANDLER, handler.getName(), Archive.of(jar));
         } catch (final IOException problem) {
-            throw new CheckFailed("cannot deploy " + jar + ": " + problem.getMessage(), problem);
+            throw new Failure("cannot deploy " + jar + ": " + problem.getMessage(), problem);
         }
     }
 

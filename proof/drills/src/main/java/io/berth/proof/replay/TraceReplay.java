@@ -2,7 +2,7 @@ package io.berth.proof.replay;
 
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.load.ClientLoadTarget;
@@ -39,7 +39,7 @@ public final class TraceReplay implements AutoCloseable {
         this.progress = progress;
     }
 
-    /** Runs the replay. Throws {@link CheckFailed} if closed or if the cluster does not respond. */
+    /** Runs the replay. Throws {@link Failure} if closed or if the cluster does not respond. */
     public synchronized ReplayReport run(
             final ClusterHandle cluster, final Duration connectTimeout) {
         final List<FunctionSettings> made = new ArrayList<>();
@@ -154,7 +154,7 @@ public final class TraceReplay implements AutoCloseable {
 
     private void failIfClosed() {
         if (closed) {
-            throw new CheckFailed("stopped");
+            throw new Failure("stopped");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.berth.proof.snapshot;
 
 import io.aeron.AeronCounters;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.load.BackgroundLoad;
@@ -148,7 +148,7 @@ public final class SnapshotBench extends Harness {
             try {
                 takeSnapshot();
                 return;
-            } catch (final CheckFailed failure) {
+            } catch (final Failure failure) {
                 if (attempt == MAX_ATTEMPTS) {
                     throw failure;
                 }

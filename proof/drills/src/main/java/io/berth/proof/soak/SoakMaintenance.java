@@ -2,9 +2,9 @@ package io.berth.proof.soak;
 
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
+import io.berth.concurrent.Await;
+import io.berth.errors.Failure;
 import io.berth.history.HistoryReport;
-import io.berth.ops.Await;
-import io.berth.ops.CheckFailed;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cluster.LogPurge;
 import io.berth.ops.local.LocalCluster;
@@ -155,7 +155,7 @@ final class SoakMaintenance {
             snapshots++;
             purgedSegments += purged.segments();
             harness.step("snapshot %d; %s", snapshots, purged.toText());
-        } catch (final CheckFailed ex) {
+        } catch (final Failure ex) {
             harness.step("snapshot failed: " + ex.getMessage());
         }
     }

@@ -1,6 +1,6 @@
 package io.berth.proof.soak;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.IntervalMeter;

@@ -1,6 +1,6 @@
 package io.berth.proof.trace;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 
 /** A trace that cannot be used; the message is one line that names file, row and column. */
 public final class TraceException extends UserError {

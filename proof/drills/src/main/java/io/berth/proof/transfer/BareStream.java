@@ -4,7 +4,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.berth.client.transport.ClientDriver;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -79,7 +79,7 @@ final class BareStream implements AutoCloseable {
         final long startNs = System.nanoTime();
         while (!isDone.getAsBoolean()) {
             if (failure != null || System.nanoTime() - startNs > LIMIT_NS) {
-                throw new CheckFailed("the bare stream has stalled", failure);
+                throw new Failure("the bare stream has stalled", failure);
             }
             idle.idle(
                     driver.runDriver()

@@ -6,7 +6,7 @@ import io.berth.client.PayloadSource;
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
-import io.berth.ops.CheckFailed;
+import io.berth.errors.Failure;
 import io.berth.wire.PayloadLimits;
 import java.nio.ByteOrder;
 import org.HdrHistogram.Histogram;
@@ -131,7 +131,7 @@ final class TransferLoad implements AutoCloseable {
             client.idle(client.doWork(), CHUNK_NS);
         }
         if (failure != null) {
-            throw new CheckFailed("a call failed or returned the wrong byte count: " + failure);
+            throw new Failure("a call failed or returned the wrong byte count: " + failure);
         }
     }
 

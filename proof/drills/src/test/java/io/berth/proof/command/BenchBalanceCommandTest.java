@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.ops.BerthCommand;
 import io.berth.proof.balance.Host;
 import io.berth.proof.balance.Part;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

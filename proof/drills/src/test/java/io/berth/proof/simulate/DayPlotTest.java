@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.UserError;
+import io.berth.errors.UserError;
 import io.berth.proof.trace.Trace;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.berth.bench.latency;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.proof.latency.Subjects;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -16,7 +16,7 @@ import io.berth.events.Page;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.system.Installed;

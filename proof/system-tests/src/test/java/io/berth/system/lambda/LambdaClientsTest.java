@@ -17,7 +17,7 @@ import io.berth.client.protocol.EndReason;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.logs.LogQuery;
 import io.berth.ops.cluster.PropertiesFile;
 import io.berth.ops.local.LocalClusterContext;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalClusterContext;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.client.FunctionSettings;
 import io.berth.events.EventClient;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.events.StoreMembers;
 import io.berth.proof.harness.FunctionJar;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.events.sources.SqsClients;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;

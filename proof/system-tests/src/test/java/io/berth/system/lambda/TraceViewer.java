@@ -3,7 +3,7 @@ package io.berth.system.lambda;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.Await;
+import io.berth.concurrent.Await;
 import io.berth.proof.harness.Harness;
 import io.berth.system.Installed;
 import io.berth.transport.FreePorts;

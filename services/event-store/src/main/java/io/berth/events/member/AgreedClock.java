@@ -1,6 +1,6 @@
 package io.berth.events.member;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlRequest;
 import io.berth.control.Fields;

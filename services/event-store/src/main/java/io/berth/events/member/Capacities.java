@@ -1,6 +1,7 @@
 package io.berth.events.member;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.concurrent.Throttle;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
@@ -9,7 +10,6 @@ import io.berth.control.ProvisionedMemory;
 import io.berth.events.Target;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.TenantPool;
-import io.berth.front.http.Throttle;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.berth.events.member;
 
 import io.berth.client.ClusterHandle;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.AnyNode;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.access.NodeAccess;

@@ -1,7 +1,7 @@
 package io.berth.events.member;
 
 import io.berth.cluster.ServiceCounters;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.events.state.StoredFormat;
 import io.berth.node.NodeConfiguration;

@@ -2,12 +2,12 @@ package io.berth.events.sources;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.concurrent.Throttle;
 import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.state.RunResult;
-import io.berth.front.http.Throttle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

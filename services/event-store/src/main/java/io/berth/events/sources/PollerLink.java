@@ -1,6 +1,6 @@
 package io.berth.events.sources;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.events.wire.Cbor;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,6 +1,6 @@
 package io.berth.events.sources;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.events.Mapping;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,6 +1,6 @@
 package io.berth.events.sources;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.berth.front.access;
 
+import io.berth.concurrent.TenantShares;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
-import io.berth.front.http.Shares;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -40,7 +40,9 @@ public final class KeyAuthenticator implements Authenticator {
         if (request.route().isOpen()) {
             final Signature signature = Signature.parse(request.header("Authorization"));
             final AccessKey key = signature == null ? null : keys.apply(signature.keyId());
-            return key == null || key.isExpired(clock.instant()) ? Shares.NO_TENANT : key.tenant();
+            return key == null || key.isExpired(clock.instant())
+                    ? TenantShares.NO_TENANT
+                    : key.tenant();
         }
         final Caller ofPage = byTicket(request);
         return ofPage == null

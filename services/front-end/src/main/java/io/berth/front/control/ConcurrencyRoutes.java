@@ -5,11 +5,11 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.json.Json;
 import io.berth.wire.Qualifier;
 import java.time.Instant;
 

@@ -8,7 +8,7 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

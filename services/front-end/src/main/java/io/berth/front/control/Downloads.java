@@ -1,9 +1,9 @@
 package io.berth.front.control;
 
 import io.berth.code.CodeSource;
+import io.berth.concurrent.TenantShares;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.LambdaError;
-import io.berth.front.http.Shares;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,7 +21,7 @@ final class Downloads {
     private static final int CHUNK = 256 << 10;
 
     private final CodeSource nodes;
-    private final Shares shares = new Shares(MOST);
+    private final TenantShares shares = new TenantShares(MOST);
 
     Downloads(final CodeSource nodes) {
         this.nodes = nodes;
@@ -29,7 +29,7 @@ final class Downloads {
 
     /** Fetches a zip, blocking. The caller must read the result to its end or abandon it. */
     Chunks open(final String tenant, final String digest) throws IOException {
-        final Shares.Share room = shares.of(tenant);
+        final TenantShares.Share room = shares.of(tenant);
         if (!room.tryTake(1)) {
             throw LambdaError.busy(
                     "this front end serves at most " + MOST + " code downloads at a time");
@@ -53,11 +53,11 @@ final class Downloads {
     }
 
     private static final class FileChunks implements Chunks {
-        private final Shares.Share room;
+        private final TenantShares.Share room;
         private final InputStream in;
         private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
-        FileChunks(final InputStream in, final Shares.Share room) {
+        FileChunks(final InputStream in, final TenantShares.Share room) {
             this.room = room;
             this.in = in;
         }

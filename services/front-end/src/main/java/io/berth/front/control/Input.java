@@ -1,9 +1,9 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
+import io.berth.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.front.http.Json;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
+import io.berth.json.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

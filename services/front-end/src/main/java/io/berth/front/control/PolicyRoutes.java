@@ -2,11 +2,11 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.json.Json;
 import io.berth.wire.Qualifier;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -2,13 +2,13 @@ package io.berth.front.control;
 
 import io.berth.code.Manifest;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.RecursionPolicies;
 import io.berth.front.invoke.RecursionPolicies.Policy;
+import io.berth.json.Json;
 import java.util.function.Supplier;
 
 /** The Lambda API routes for a function's recursion setting, which all its versions share. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionVersions;
 import io.berth.code.CodeClient;
 import io.berth.code.Manifest;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.wire.Qualifier;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionVersions;
 import io.berth.code.CodeClient;
-import io.berth.front.http.Json;
 import io.berth.front.url.FunctionUrl;
+import io.berth.json.Json;
 import io.berth.routes.HostNames;
 import java.time.Instant;
 

@@ -10,9 +10,9 @@ import io.berth.events.Target;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.invoke.InvokeInput;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.util.Objects;
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.front.http.Json;
 import io.berth.front.url.EventContext;
+import io.berth.json.Json;
 import io.berth.routes.Authorizer;
 import java.io.IOException;
 

@@ -1,6 +1,6 @@
 package io.berth.front.host;
 
-import io.berth.front.http.Shares;
+import io.berth.concurrent.TenantShares;
 import io.berth.front.url.Lookups;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +42,6 @@ public final class Tenants {
     CompletableFuture<Boolean> isMissing(final String name) {
         return name == null || isKnown(name)
                 ? CompletableFuture.completedFuture(name == null)
-                : list.find(Shares.NO_TENANT).thenApply(names -> !names.contains(name));
+                : list.find(TenantShares.NO_TENANT).thenApply(names -> !names.contains(name));
     }
 }

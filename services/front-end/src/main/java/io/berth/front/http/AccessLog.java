@@ -3,7 +3,9 @@ package io.berth.front.http;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.concurrent.TenantShares;
+import io.berth.json.Json;
 import io.berth.metrics.Samples;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.BufferedOutputStream;
@@ -97,7 +99,7 @@ public final class AccessLog implements AutoCloseable {
                         request.knownCaller(),
                         request.route().isInvocation() && request.route().isOpen()
                                 ? request.chargedTenant()
-                                : Shares.NO_TENANT,
+                                : TenantShares.NO_TENANT,
                         request.route().isForHosts()
                                 ? shorten(request.header(HttpHeaderNames.HOST))
                                 : null,

@@ -1,5 +1,7 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.TenantShares;
+
 /**
  * One tenant's shares of the server's connections, requests and body memory. Thread-safe.
  *
@@ -9,9 +11,9 @@ package io.berth.front.http;
  */
 record Account(
         String tenant,
-        Shares.Share connections,
-        Shares.Share requests,
-        Shares.Share bodyBytes,
+        TenantShares.Share connections,
+        TenantShares.Share requests,
+        TenantShares.Share bodyBytes,
         long uploadThreshold,
         RejectionPace rejections) {
     /** Bodies up to this size are not counted, so large calls can't block small ones. */

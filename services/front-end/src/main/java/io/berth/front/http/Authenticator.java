@@ -5,7 +5,7 @@ public interface Authenticator {
     /**
      * Checks a request's headers before any memory is spent on its body.
      *
-     * @return the tenant that the request claims, or {@link Shares#NO_TENANT}. The claim only
+     * @return the tenant that the request claims, or {@link TenantShares#NO_TENANT}. The claim only
      *     selects whose shares are charged, since a signature can't be verified without the body.
      */
     String admit(Request request);

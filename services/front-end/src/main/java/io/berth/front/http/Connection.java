@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.TenantShares;
 import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
 import io.netty.buffer.Unpooled;
@@ -258,7 +259,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void startUpload(final HttpRequest head) {
         final String tenant = request.chargedTenant();
-        if (!tenant.equals(Shares.NO_TENANT)) {
+        if (!tenant.equals(TenantShares.NO_TENANT)) {
             if (!tenant.equals(owner.tenant())) {
                 claim(traffic.accountOf(tenant));
             }

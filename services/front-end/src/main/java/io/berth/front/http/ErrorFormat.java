@@ -2,6 +2,7 @@ package io.berth.front.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.json.Json;
 import java.io.ByteArrayOutputStream;
 
 /** The ways in which AWS's protocols encode an error. An SDK understands only its service's. */

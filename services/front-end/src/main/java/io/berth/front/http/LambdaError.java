@@ -2,6 +2,7 @@ package io.berth.front.http;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,8 @@ package io.berth.front.http;
 
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.concurrent.TenantShares;
+import io.berth.json.Json;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -48,7 +50,7 @@ public final class Request {
     private Upload upload;
     private Caller caller;
     private BooleanSupplier hasPeerLeft = () -> false;
-    private String chargedTenant = Shares.NO_TENANT;
+    private String chargedTenant = TenantShares.NO_TENANT;
     private ObjLongConsumer<Response> responseListener;
 
     Request(
@@ -215,8 +217,8 @@ public final class Request {
     }
 
     /**
-     * Returns the tenant whose shares the request uses, or {@link Shares#NO_TENANT}. The value
-     * comes from the headers and is not authenticated; use {@link #tenant} for authorisation.
+     * Returns the tenant whose shares the request uses, or {@link TenantShares#NO_TENANT}. The
+     * value comes from the headers and is not authenticated; use {@link #tenant} for authorisation.
      */
     public String chargedTenant() {
         return chargedTenant;

@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.json.Json;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;

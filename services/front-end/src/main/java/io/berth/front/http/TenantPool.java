@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.TenantShares;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -11,18 +12,18 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A thread pool that serves tenants round-robin. Each tenant gets a {@link Shares share} of the
- * threads and of the queue. Idle threads exit. Thread-safe.
+ * A thread pool that serves tenants round-robin. Each tenant gets a {@link TenantShares share} of
+ * the threads and of the queue. Idle threads exit. Thread-safe.
  */
 public final class TenantPool {
     static final int MAX_WAITING = 1_024;
 
     private static final long IDLE_SECONDS = 10;
     private static final ThreadLocal<String> CURRENT =
-            ThreadLocal.withInitial(() -> Shares.NO_TENANT);
+            ThreadLocal.withInitial(() -> TenantShares.NO_TENANT);
 
-    private final Shares running;
-    private final Shares waiting;
+    private final TenantShares running;
+    private final TenantShares waiting;
     private final Executor threads;
 
     /** The waiting tasks by tenant, in round-robin order. */
@@ -33,8 +34,8 @@ public final class TenantPool {
     }
 
     public TenantPool(final String name, final int threadCount, final int maxWaiting) {
-        running = new Shares(threadCount);
-        waiting = new Shares(maxWaiting);
+        running = new TenantShares(threadCount);
+        waiting = new TenantShares(maxWaiting);
         // The executor is unbounded because the shares in "running" limit the thread count.
         threads =
                 new ThreadPoolExecutor(
@@ -46,7 +47,7 @@ public final class TenantPool {
                         new DefaultThreadFactory(name, true));
     }
 
-    /** Returns the tenant whose task this thread runs, or {@link Shares#NO_TENANT}. */
+    /** Returns the tenant whose task this thread runs, or {@link TenantShares#NO_TENANT}. */
     public static String currentTenant() {
         return CURRENT.get();
     }

@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.TenantShares;
 import io.berth.metrics.Samples;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
@@ -23,13 +24,13 @@ final class Traffic {
     final AtomicInteger connections = new AtomicInteger();
 
     /** Requests whose handler has not responded yet, even if their connection has closed. */
-    final Shares running;
+    final TenantShares running;
 
-    final Shares bodyBytes;
+    final TenantShares bodyBytes;
     final Account withoutTenant;
 
     private final HttpLimits limits;
-    private final Shares claimed;
+    private final TenantShares claimed;
     private final Map<String, RejectionPace> rejections = new ConcurrentHashMap<>();
 
     /** Connections on which no tenant has sent a request, the least recently used first. */
@@ -41,10 +42,10 @@ final class Traffic {
 
     Traffic(final HttpLimits limits) {
         this.limits = limits;
-        claimed = new Shares(limits.connections());
-        running = new Shares(limits.connections());
-        bodyBytes = new Shares(limits.bodyBytes());
-        withoutTenant = accountOf(Shares.NO_TENANT);
+        claimed = new TenantShares(limits.connections());
+        running = new TenantShares(limits.connections());
+        bodyBytes = new TenantShares(limits.bodyBytes());
+        withoutTenant = accountOf(TenantShares.NO_TENANT);
     }
 
     Account accountOf(final String tenant) {

@@ -2,7 +2,7 @@ package io.berth.front.invoke;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
-import io.berth.front.http.Shares;
+import io.berth.concurrent.TenantShares;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -10,13 +10,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Prevents one tenant from taking all call slots of a front end. Thread-safe.
  *
  * <p>The cluster grants each client a fixed number of slots, and one tenant may use all of the
- * first client's. A second client provides a reserve, which is divided by {@link Shares}. A call
- * that gets a slot in neither client waits in the first client's queue.
+ * first client's. A second client provides a reserve, which is divided by {@link TenantShares}. A
+ * call that gets a slot in neither client waits in the first client's queue.
  */
 public final class CallSlots implements Invoker {
     private final int slots;
     private final AtomicInteger inFirst = new AtomicInteger();
-    private final Shares inSecond;
+    private final TenantShares inSecond;
     private final CountingInvoker first;
     private final Invoker second;
 
@@ -26,7 +26,7 @@ public final class CallSlots implements Invoker {
         this.first = new CountingInvoker(first, inFirst::decrementAndGet);
         this.second = second;
         // Shares adds a reserve of a quarter, so 4/5 results in exactly the second client's slots.
-        inSecond = new Shares(slots * 4L / 5);
+        inSecond = new TenantShares(slots * 4L / 5);
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class CallSlots implements Invoker {
         if (inFirst.incrementAndGet() <= slots) {
             return first;
         }
-        final Shares.Share share = inSecond.of(call.function().tenant());
+        final TenantShares.Share share = inSecond.of(call.function().tenant());
         if (!share.tryTake(1)) {
             return first;
         }

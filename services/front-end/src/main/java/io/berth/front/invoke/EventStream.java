@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.http.Chunks;
-import io.berth.front.http.Json;
 import io.berth.front.http.Response;
+import io.berth.json.Json;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;

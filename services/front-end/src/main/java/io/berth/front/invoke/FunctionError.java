@@ -3,7 +3,7 @@ package io.berth.front.invoke;
 import com.fasterxml.jackson.core.JsonToken;
 import io.berth.client.InvocationResult;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.wire.StartProblemText;
 import java.io.IOException;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.berth.front.invoke;
 
 import io.berth.client.InvocationResult;
+import io.berth.concurrent.Throttle;
 import io.berth.control.AnyNode;
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.TenantPool;
-import io.berth.front.http.Throttle;
+import io.berth.json.Json;
 import io.berth.logs.LogNote;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.berth.front.invoke;
 
 import io.berth.client.ResultStream;
+import io.berth.concurrent.TenantShares;
 import io.berth.front.http.LambdaError;
-import io.berth.front.http.Shares;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,11 +12,11 @@ public final class Streams {
     private static final int BYTES_EACH = 4 * PayloadLimits.WINDOW;
 
     private final Invoker invoker;
-    private final Shares memory;
+    private final TenantShares memory;
 
     public Streams(final Invoker invoker, final long memoryBytes) {
         this.invoker = invoker;
-        memory = new Shares(memoryBytes / BYTES_EACH);
+        memory = new TenantShares(memoryBytes / BYTES_EACH);
     }
 
     /**
@@ -25,7 +25,7 @@ public final class Streams {
      */
     public CompletableFuture<StreamedResult> open(final Invocation call) {
         final int units = 1 + call.payload().length / BYTES_EACH;
-        final Shares.Share room = memory.of(call.function().tenant());
+        final TenantShares.Share room = memory.of(call.function().tenant());
         if (!room.tryTake(units)) {
             throw LambdaError.busy(
                     "too many streams: the limit is one per MiB of berth.front.body.memory");
@@ -46,7 +46,7 @@ public final class Streams {
      * Reserves extra memory for a stream replayed on a retry, which is fully buffered and copied.
      */
     private static StreamedResult withRoom(
-            final ResultStream stream, final Shares.Share room, final int units) {
+            final ResultStream stream, final TenantShares.Share room, final int units) {
         final int more = stream.result().isDone() ? 2 * stream.available() / BYTES_EACH : 0;
         if (!room.tryTake(more)) {
             throw LambdaError.resultLost("unread streams use all of berth.front.body.memory.");

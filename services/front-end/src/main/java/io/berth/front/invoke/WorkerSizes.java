@@ -1,11 +1,11 @@
 package io.berth.front.invoke;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.concurrent.TenantShares;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
-import io.berth.front.http.Json;
-import io.berth.front.http.Shares;
 import io.berth.front.http.TenantPool;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -24,7 +24,8 @@ public final class WorkerSizes {
 
     private final Overviews overviews;
     private final LongSupplier clock;
-    private final Executor thread = new TenantPool("berth-front-sizes", 1).of(Shares.NO_TENANT);
+    private final Executor thread =
+            new TenantPool("berth-front-sizes", 1).of(TenantShares.NO_TENANT);
     private CompletableFuture<Integer> largestMb;
     private long askedNs;
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

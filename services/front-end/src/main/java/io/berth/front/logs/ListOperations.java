@@ -3,7 +3,7 @@ package io.berth.front.logs;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.logs.LogScan;
 import io.berth.logs.LogSlice;
 import java.util.Comparator;

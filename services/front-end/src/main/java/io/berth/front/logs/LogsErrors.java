@@ -1,8 +1,8 @@
 package io.berth.front.logs;
 
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Response;
+import io.berth.json.Json;
 
 /** The errors of CloudWatch Logs, whose SDKs know other types and another format than Lambda's. */
 final class LogsErrors {

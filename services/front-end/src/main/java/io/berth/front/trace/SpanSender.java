@@ -2,8 +2,8 @@ package io.berth.front.trace;
 
 import io.berth.client.CallId;
 import io.berth.client.ExplainedCall;
-import io.berth.config.BackgroundThread;
-import io.berth.front.http.Throttle;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.concurrent.Throttle;
 import io.berth.metrics.Samples;
 import io.opentelemetry.exporter.internal.FailedExportException.HttpExportException;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;

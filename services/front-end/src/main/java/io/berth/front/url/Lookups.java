@@ -1,7 +1,7 @@
 package io.berth.front.url;
 
+import io.berth.concurrent.TenantShares;
 import io.berth.front.http.LambdaError;
-import io.berth.front.http.Shares;
 import io.berth.front.http.TenantPool;
 import io.berth.routes.SiteCatalog;
 import java.util.HashMap;
@@ -97,7 +97,7 @@ public final class Lookups<K, V> {
             final CompletableFuture<V> answer = new CompletableFuture<>();
             final String named = tenantOf.apply(key);
             if (known == null) {
-                final String tenant = tenants.contains(named) ? named : Shares.NO_TENANT;
+                final String tenant = tenants.contains(named) ? named : TenantShares.NO_TENANT;
                 final MissBudget budget =
                         budgets.computeIfAbsent(tenant, first -> new MissBudget(clock.getAsLong()));
                 check(budget);

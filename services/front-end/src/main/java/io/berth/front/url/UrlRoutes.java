@@ -1,11 +1,11 @@
 package io.berth.front.url;
 
+import io.berth.concurrent.TenantShares;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.Shares;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
 import io.berth.wire.PayloadLimits;
@@ -65,7 +65,7 @@ public final class UrlRoutes {
     /** Charges a request to the tenant only if anybody may send it or it names the tenant's key. */
     public static String tenantToCharge(
             final Request head, final String tenant, final boolean isPublic) {
-        return isPublic || tenant.equals(head.chargedTenant()) ? tenant : Shares.NO_TENANT;
+        return isPublic || tenant.equals(head.chargedTenant()) ? tenant : TenantShares.NO_TENANT;
     }
 
     /** Returns who signed the request, or null unless that is an access key of the tenant. */

@@ -2,11 +2,11 @@ package io.berth.front.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.concurrent.TenantShares;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Request;
-import io.berth.front.http.Shares;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
@@ -40,7 +40,7 @@ class AuthorizersTest implements Authenticator {
 
     @Override
     public String admit(final Request request) {
-        return request.headers().get("Tenant", Shares.NO_TENANT);
+        return request.headers().get("Tenant", TenantShares.NO_TENANT);
     }
 
     @Override

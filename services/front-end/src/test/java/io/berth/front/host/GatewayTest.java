@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.front.access.LoopbackAuthenticator;
-import io.berth.front.http.Json;
 import io.berth.front.http.Peer;
 import io.berth.front.url.CorsHeaders;
+import io.berth.json.Json;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
 import io.berth.routes.HttpRoute;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.concurrent.TenantShares;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Authenticator;
@@ -11,7 +12,6 @@ import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Request;
-import io.berth.front.http.Shares;
 import io.berth.front.url.FunctionUrl;
 import io.berth.front.url.UrlSettings;
 import io.berth.routes.HttpRoute;
@@ -70,7 +70,7 @@ class HostsTest implements Authenticator {
 
     @Override
     public String admit(final Request request) {
-        return Shares.NO_TENANT;
+        return TenantShares.NO_TENANT;
     }
 
     @Override

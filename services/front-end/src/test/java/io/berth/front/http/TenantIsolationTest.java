@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.concurrent.TenantShares;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ class TenantIsolationTest implements Authenticator {
 
     @Override
     public String admit(final Request request) {
-        return request.headers().get("Tenant", Shares.NO_TENANT);
+        return request.headers().get("Tenant", TenantShares.NO_TENANT);
     }
 
     @Override

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.ControlJson;
-import io.berth.front.http.Json;
 import io.berth.front.http.LambdaError;
+import io.berth.json.Json;
 import io.berth.logs.LogLine;
 import io.berth.logs.LogPage;
 import java.io.IOException;

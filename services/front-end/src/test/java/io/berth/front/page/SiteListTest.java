@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;

@@ -10,7 +10,7 @@ import io.berth.client.CallId;
 import io.berth.client.ExplainedCall;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.PlacementPolicy;

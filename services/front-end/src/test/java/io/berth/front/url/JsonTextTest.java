@@ -3,7 +3,7 @@ package io.berth.front.url;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.berth.front.http.Json;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -11,20 +11,20 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.concurrent.TenantShares;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
 import io.berth.front.http.HttpLimits;
-import io.berth.front.http.Json;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Request;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
-import io.berth.front.http.Shares;
 import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Streams;
 import io.berth.front.trace.Tracer;
+import io.berth.json.Json;
 import io.berth.routes.Cors;
 import io.berth.schemas.protocol.PlacementKind;
 import java.io.IOException;
@@ -75,7 +75,7 @@ class UrlRoutesTest implements Invoker, Authenticator {
 
     @Override
     public String admit(final Request request) {
-        return request.headers().get("Tenant", Shares.NO_TENANT);
+        return request.headers().get("Tenant", TenantShares.NO_TENANT);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.berth.worker.logs;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlJson;
 import io.berth.logs.LogScan;
 import io.berth.logs.WorkerLogQuery;

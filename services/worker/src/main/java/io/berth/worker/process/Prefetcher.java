@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.CodeHint;
 import io.berth.worker.control.WorkerRoute;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.berth.worker.process;
 
 import io.berth.client.warmup.StandInLink;
 import io.berth.code.LogSettings;
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;

@@ -1,6 +1,6 @@
 package io.berth.worker.usage;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlJson;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.events.usage.UsageReport;

@@ -1,6 +1,6 @@
 package io.berth.worker.usage;
 
-import io.berth.config.BackgroundThread;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.events.EventStoreException;
 import io.berth.events.Outcome;
 import io.berth.events.usage.UsageReport;

@@ -1,4 +1,4 @@
-package io.berth.ops.output;
+package io.berth.errors;
 
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,4 +1,4 @@
-package io.berth.front.http;
+package io.berth.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;

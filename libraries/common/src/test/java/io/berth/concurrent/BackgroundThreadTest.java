@@ -1,4 +1,4 @@
-package io.berth.config;
+package io.berth.concurrent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

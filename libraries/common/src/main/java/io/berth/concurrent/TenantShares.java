@@ -1,4 +1,4 @@
-package io.berth.front.http;
+package io.berth.concurrent;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * reserve if it holds less than all others together, and no more than remains free, so no tenant
  * can exhaust it. Requests without a known tenant share a sixteenth of the limit.
  */
-public final class Shares {
+public final class TenantShares {
     /** The tenant name for requests whose tenant is unknown. */
     public static final String NO_TENANT = "";
 
@@ -25,7 +25,7 @@ public final class Shares {
     private final AtomicLong total = new AtomicLong();
     private final Map<String, Share> byTenant = new ConcurrentHashMap<>();
 
-    public Shares(final long limit) {
+    public TenantShares(final long limit) {
         this.limit = limit;
         limitWithReserve = limit + Math.max(SMALLEST_PART, limit / 4);
         limitWithoutTenant = Math.min(limit, Math.max(SMALLEST_PART, limit / 16));
@@ -59,7 +59,7 @@ public final class Shares {
         }
 
         /** Takes the amount; the rule for the reserve applies once the total is at threshold. */
-        boolean tryTake(final long amount, final long threshold) {
+        public boolean tryTake(final long amount, final long threshold) {
             if (amount == 0) {
                 return true;
             }
@@ -77,7 +77,7 @@ public final class Shares {
             return isAllowed;
         }
 
-        long held() {
+        public long held() {
             return held.get();
         }
 

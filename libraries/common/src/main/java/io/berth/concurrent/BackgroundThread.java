@@ -1,4 +1,4 @@
-package io.berth.config;
+package io.berth.concurrent;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;

@@ -1,4 +1,4 @@
-package io.berth.ops;
+package io.berth.concurrent;
 
 import java.time.Duration;
 import java.util.OptionalInt;

@@ -1,14 +1,14 @@
-package io.berth.ops;
+package io.berth.errors;
 
 /** A failed check or operation. Printed as one line without a stack trace; the exit code is 1. */
-public final class CheckFailed extends RuntimeException {
+public final class Failure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public CheckFailed(final String message) {
+    public Failure(final String message) {
         super(message);
     }
 
-    public CheckFailed(final String message, final Throwable cause) {
+    public Failure(final String message, final Throwable cause) {
         super(message, cause);
     }
 }

@@ -1,4 +1,4 @@
-package io.berth.ops;
+package io.berth.errors;
 
 /**
  * An error that the user can fix, such as an invalid flag or an unreadable file. Printed as one

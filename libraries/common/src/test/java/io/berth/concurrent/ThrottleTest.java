@@ -1,4 +1,4 @@
-package io.berth.front.http;
+package io.berth.concurrent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

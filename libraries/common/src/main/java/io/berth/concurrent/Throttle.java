@@ -1,4 +1,4 @@
-package io.berth.front.http;
+package io.berth.concurrent;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;

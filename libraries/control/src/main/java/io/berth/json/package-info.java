@@ -1,0 +1,2 @@
+/** Reads and writes JSON that comes from users. */
+package io.berth.json;
