@@ -1,5 +1,6 @@
 package io.berth.code;
 
+import io.berth.aws.Arn;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,8 +11,6 @@ import java.util.regex.Pattern;
  * @param version null if none was given.
  */
 public record LayerName(String region, String name, Long version) {
-    /** The account in all of Berth's ARNs. */
-    public static final String ACCOUNT = "000000000000";
 
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]{1,140}");
     private static final Pattern FORM =
@@ -53,7 +52,7 @@ public record LayerName(String region, String name, Long version) {
                                     + text
                                     + "'");
         }
-        if (form.group(2) != null && !ACCOUNT.equals(form.group(2))) {
+        if (form.group(2) != null && !Arn.ACCOUNT.equals(form.group(2))) {
             throw new Foreign(stripped);
         }
         return new LayerName(
@@ -77,7 +76,7 @@ public record LayerName(String region, String name, Long version) {
     /** Returns the ARN if the region is known, and otherwise the short form. */
     @Override
     public String toString() {
-        return (region == null ? "" : "arn:aws:lambda:" + region + ':' + ACCOUNT + ":layer:")
+        return (region == null ? "" : Arn.of("lambda", region, "layer:"))
                 + name
                 + (version == null ? "" : ":" + version);
     }

@@ -2,6 +2,7 @@ package io.berth.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.aws.Arn;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -54,11 +55,6 @@ public record Schedule(
     }
 
     public String arn() {
-        return "arn:aws:scheduler:"
-                + target.region()
-                + ":000000000000:schedule/"
-                + group
-                + '/'
-                + name;
+        return Arn.of("scheduler", target.region(), "schedule/" + group + '/' + name);
     }
 }

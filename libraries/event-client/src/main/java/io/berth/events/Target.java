@@ -1,5 +1,6 @@
 package io.berth.events;
 
+import io.berth.aws.Arn;
 import io.berth.wire.Qualifier;
 
 /**
@@ -11,7 +12,7 @@ import io.berth.wire.Qualifier;
  */
 public record Target(String tenant, String function, String qualifier, String region) {
     /** The region of an event that did not arrive through Lambda's API. */
-    public static final String DEFAULT_REGION = "us-east-1";
+    public static final String DEFAULT_REGION = Arn.DEFAULT_REGION;
 
     public Target {
         Ranges.name("tenant", tenant, 1);
@@ -46,11 +47,7 @@ public record Target(String tenant, String function, String qualifier, String re
 
     /** Returns the function's ARN, which always ends in a qualifier. */
     public String arn() {
-        return "arn:aws:lambda:"
-                + region
-                + ":000000000000:function:"
-                + function
-                + ':'
-                + (qualifier.isEmpty() ? Qualifier.LATEST : qualifier);
+        return Arn.ofFunction(
+                region, function + ':' + (qualifier.isEmpty() ? Qualifier.LATEST : qualifier));
     }
 }

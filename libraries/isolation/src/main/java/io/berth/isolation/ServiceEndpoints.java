@@ -1,6 +1,6 @@
 package io.berth.isolation;
 
-import io.berth.config.AwsServices;
+import io.berth.aws.AwsServices;
 import io.berth.config.ProcessProperties;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.aws.Arn;
 import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
@@ -158,10 +159,7 @@ public final class MappingsCommand {
             return Mapping.Source.ofQueue(
                     queue.startsWith("arn:")
                             ? queue
-                            : "arn:aws:sqs:"
-                                    + choose(tenant, Broker.Kind.SQS).region()
-                                    + ":000000000000:"
-                                    + queue);
+                            : Arn.of("sqs", choose(tenant, Broker.Kind.SQS).region(), queue));
         }
 
         private Broker choose(final String tenant, final Broker.Kind kind) {

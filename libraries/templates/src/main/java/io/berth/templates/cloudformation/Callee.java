@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.aws.Arn;
 import io.berth.events.QueueArn;
 import io.berth.events.Target;
 import io.berth.templates.MissingValue;
@@ -69,7 +70,7 @@ record Callee(String name, String obstacle) {
         if (!function.matches()) {
             return none("its target is not the name or the ARN of a function");
         }
-        if (function.group(1) != null && !function.group(1).equals(References.ACCOUNT)) {
+        if (function.group(1) != null && !function.group(1).equals(Arn.ACCOUNT)) {
             return none("it calls a function in the AWS account " + function.group(1));
         }
         final Resource absent = stack.leftOutFunctions().get(function.group(2));

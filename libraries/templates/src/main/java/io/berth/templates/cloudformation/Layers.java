@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.aws.Arn;
 import io.berth.templates.LayerSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,7 +87,7 @@ final class Layers {
             throw item.error(
                     "a layer must be an ARN with a version, or NAME:VERSION, not '" + text + "'");
         }
-        if (layer.group(1) == null || layer.group(1).equals(References.ACCOUNT)) {
+        if (layer.group(1) == null || layer.group(1).equals(Arn.ACCOUNT)) {
             return layer.group(2) + layer.group(3);
         }
         final Value copy =

@@ -2,7 +2,7 @@ package io.berth.templates.cloudformation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.LayerName;
+import io.berth.aws.Arn;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Position;
 import io.berth.templates.document.Node;
@@ -15,8 +15,6 @@ import java.util.UUID;
 
 /** Gives the values of {@code Ref} and {@code Fn::GetAtt}, or asks for them. */
 final class References {
-    /** The account in all ARNs of Berth. */
-    static final String ACCOUNT = LayerName.ACCOUNT;
 
     /** The property that a reference returns unchanged, by type and attribute. */
     private static final Map<String, String> WRITTEN =
@@ -80,7 +78,7 @@ final class References {
         return switch (name) {
             case "AWS::NoValue" -> Node.absent(position);
             case "AWS::NotificationARNs" -> Node.list(position, List.of());
-            case "AWS::AccountId" -> Node.text(position, ACCOUNT);
+            case "AWS::AccountId" -> Node.text(position, Arn.ACCOUNT);
             case "AWS::Partition" -> Node.text(position, "aws");
             case "AWS::Region" -> Node.text(position, stack.region());
             case "AWS::StackName" -> Node.text(position, stack.name());
@@ -127,7 +125,7 @@ final class References {
     private static String describe(final String type, final String suffix) {
         if (!suffix.isEmpty()) {
             if (type.equals("AWS::SQS::Queue") && suffix.equals(".Arn")) {
-                return "the ARN (arn:aws:sqs:REGION:" + ACCOUNT + ":NAME)";
+                return "the ARN (arn:aws:sqs:REGION:" + Arn.ACCOUNT + ":NAME)";
             }
             return suffix.endsWith(".Arn") ? "the ARN" : "the " + suffix.replaceFirst("^\\.", "");
         }

@@ -2,6 +2,7 @@ package io.berth.templates.cloudformation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.aws.Arn;
 import io.berth.control.Sha256;
 import io.berth.events.Target;
 import io.berth.templates.Inputs;
@@ -125,7 +126,7 @@ final class Stack {
     }
 
     String arn(final String service, final String resource) {
-        return String.join(":", "arn:aws", service, region(), References.ACCOUNT, resource);
+        return Arn.of(service, region(), resource);
     }
 
     /** Sets what happens to each text that is used, after it has been evaluated. */

@@ -1,5 +1,6 @@
 package io.berth.templates.serverless;
 
+import io.berth.aws.Arn;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
@@ -69,7 +70,7 @@ public final class ServerlessReader {
         final Section stages = root.section("stages");
         stages.keys().forEach(key -> stages.section(key).get("params"));
         final String stage = findings.needed(sources.stage()).text(Sources.DEFAULT_STAGE);
-        final String region = findings.needed(sources.region()).text(Sources.DEFAULT_REGION);
+        final String region = findings.needed(sources.region()).text(Arn.DEFAULT_REGION);
         final Service service =
                 new Service(root, nameOf(root), stage, new Stack(findings), findings);
         checkProvider(service.provider());

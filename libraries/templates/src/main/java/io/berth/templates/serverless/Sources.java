@@ -1,6 +1,6 @@
 package io.berth.templates.serverless;
 
-import io.berth.code.LayerName;
+import io.berth.aws.Arn;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Position;
@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 final class Sources {
     static final int MAX_FILES = 200;
     static final String DEFAULT_STAGE = "dev";
-    static final String DEFAULT_REGION = "us-east-1";
 
     private static final Pattern PROGRAM = Pattern.compile("(?s).*\\.[cm]?[jt]s");
     private static final Pattern DOCUMENT = Pattern.compile("(?s).*\\.(?:ya?ml|json|tfstate)");
@@ -76,7 +75,7 @@ final class Sources {
     }
 
     Node region() {
-        return setting("region", inputs.region(), DEFAULT_REGION);
+        return setting("region", inputs.region(), Arn.DEFAULT_REGION);
     }
 
     private Node setting(final String key, final String ofInputs, final String byDefault) {
@@ -277,7 +276,7 @@ final class Sources {
         return switch (lookup.name()) {
             case "sls:stage" -> stage();
             case "aws:region" -> region();
-            case "aws:accountId" -> lookup.text(LayerName.ACCOUNT);
+            case "aws:accountId" -> lookup.text(Arn.ACCOUNT);
             case "aws:partition" -> lookup.text("aws");
             // The framework's is the current time, with which every run would change something.
             case "sls:instanceId" -> unknown(lookup, "an ID for this deployment");

@@ -1,7 +1,7 @@
 package io.berth.proof.front;
 
+import io.berth.aws.Arn;
 import io.berth.front.access.AccessKey;
-import io.berth.front.http.Caller;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +27,9 @@ public final class AwsProgram {
                                 "AWS_SECRET_ACCESS_KEY",
                                 key.secret(),
                                 "AWS_REGION",
-                                Caller.DEFAULT_REGION,
+                                Arn.DEFAULT_REGION,
                                 "AWS_DEFAULT_REGION",
-                                Caller.DEFAULT_REGION,
+                                Arn.DEFAULT_REGION,
                                 "AWS_EC2_METADATA_DISABLED",
                                 "true"));
         return builder;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import io.berth.aws.Arn;
 import io.berth.events.Schedule;
 import java.io.IOException;
 import java.time.Instant;
@@ -109,7 +110,7 @@ final class Payloads {
                         .put("id", id.toString())
                         .put("detail-type", "Scheduled Event")
                         .put("source", "aws.events")
-                        .put("account", "000000000000")
+                        .put("account", Arn.ACCOUNT)
                         .put("time", time)
                         .put("region", schedule.target().region());
         event.putArray("resources").add(schedule.arn());

@@ -1,5 +1,6 @@
 package io.berth.front.access;
 
+import io.berth.aws.Arn;
 import io.berth.concurrent.TenantShares;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
@@ -91,7 +92,7 @@ public final class KeyAuthenticator implements Authenticator {
         if (!request.route().isForPage()) {
             throw LambdaError.denied("A web console link does not allow this operation.");
         }
-        return new Caller(key.tenant(), Caller.DEFAULT_REGION, key.id());
+        return new Caller(key.tenant(), Arn.DEFAULT_REGION, key.id());
     }
 
     private static Signature signatureOf(final Request request) {

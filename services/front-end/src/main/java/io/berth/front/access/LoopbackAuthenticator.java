@@ -1,5 +1,6 @@
 package io.berth.front.access;
 
+import io.berth.aws.Arn;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
@@ -16,7 +17,7 @@ public final class LoopbackAuthenticator implements Authenticator {
     /** The tenant of every request. */
     public static final String TENANT = "default";
 
-    private static final Caller UNSIGNED = new Caller(TENANT, Caller.DEFAULT_REGION, "");
+    private static final Caller UNSIGNED = new Caller(TENANT, Arn.DEFAULT_REGION, "");
 
     /** Local host names. Sandboxes use a link-local address, fd00::2 or host.berth.internal. */
     private static final String OWN =

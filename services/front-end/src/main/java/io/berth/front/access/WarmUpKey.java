@@ -1,8 +1,8 @@
 package io.berth.front.access;
 
+import io.berth.aws.Arn;
 import io.berth.control.Sha256;
 import io.berth.front.http.Authenticator;
-import io.berth.front.http.Caller;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public final class WarmUpKey {
                         SIGNED,
                         Sha256.of(body.getBytes(StandardCharsets.UTF_8)));
         final Signature scope =
-                new Signature(key.id(), DAY, Caller.DEFAULT_REGION, "lambda", SIGNED, "");
+                new Signature(key.id(), DAY, Arn.DEFAULT_REGION, "lambda", SIGNED, "");
         return Signature.DATE
                 + ": "
                 + DATE

@@ -1,5 +1,6 @@
 package io.berth.front.cell;
 
+import io.berth.aws.Arn;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
@@ -17,7 +18,6 @@ import java.util.regex.Pattern;
  */
 public record FunctionName(String tenant, String region, String name, String qualifier) {
     public static final String LATEST = Qualifier.LATEST;
-    public static final String ACCOUNT = "000000000000";
 
     /** This pattern and the next match Lambda's API exactly, because error messages quote them. */
     private static final Pattern NAME =
@@ -29,7 +29,6 @@ public record FunctionName(String tenant, String region, String name, String qua
             Pattern.compile("\\$(LATEST(\\.PUBLISHED)?)|[a-zA-Z0-9-_$]+");
     private static final int NAME_GROUP = 11;
     private static final int QUALIFIER_GROUP = 13;
-    private static final int ARN_LENGTH = ("arn:aws:lambda::" + ACCOUNT + ":function:").length();
     private static final int MAX_NAME = 256;
     private static final int MAX_QUALIFIER = 128;
 
@@ -52,7 +51,7 @@ public record FunctionName(String tenant, String region, String name, String qua
             match(QUALIFIER, MAX_QUALIFIER, "qualifier", qualifier, violations);
         }
         // Accept the ARNs that Berth returns, even with a non-AWS region such as "local".
-        final String own = text.startsWith("arn:") ? arnOf(caller.region(), "") : null;
+        final String own = text.startsWith("arn:") ? Arn.ofFunction(caller.region(), "") : null;
         final boolean isOwn =
                 own != null && text.startsWith(own) && !NAME.matcher(own + "f").matches();
         final Matcher form =
@@ -108,16 +107,6 @@ public record FunctionName(String tenant, String region, String name, String qua
         return form;
     }
 
-    private static String arnOf(final String region, final String function) {
-        // Every call needs its ARN, and a builder that grows would copy it twice.
-        return new StringBuilder(ARN_LENGTH + region.length() + function.length())
-                .append("arn:aws:lambda:")
-                .append(region)
-                .append(":" + ACCOUNT + ":function:")
-                .append(function)
-                .toString();
-    }
-
     public FunctionName withQualifier(final String other) {
         return new FunctionName(tenant, region, name, other);
     }
@@ -129,7 +118,7 @@ public record FunctionName(String tenant, String region, String name, String qua
 
     /** Returns the ARN, including the qualifier if one was given. */
     public String arn() {
-        return arnOf(region, qualifier == null ? name : name + ':' + qualifier);
+        return Arn.ofFunction(region, qualifier == null ? name : name + ':' + qualifier);
     }
 
     /** Returns the name that the cluster uses: {@code NAME} or {@code NAME:QUALIFIER}. */

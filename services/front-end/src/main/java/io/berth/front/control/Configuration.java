@@ -4,6 +4,7 @@ import static io.berth.front.control.DeclaredOptions.RUNTIME;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
@@ -226,7 +227,7 @@ final class Configuration {
                         .put("FunctionName", function.name().name())
                         .put("FunctionArn", function.name().arn())
                         .put("Version", version.qualifier().name())
-                        .put("Role", "arn:aws:iam::" + FunctionName.ACCOUNT + ":role/berth")
+                        .put("Role", Arn.of("iam", "", "role/berth"))
                         .put("Description", "")
                         .put("CodeSize", codeSize())
                         .put("CodeSha256", codeSha256())

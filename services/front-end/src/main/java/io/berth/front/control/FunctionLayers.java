@@ -2,10 +2,10 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.code.Layer;
 import io.berth.code.LayerName;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import java.util.List;
 
@@ -56,8 +56,7 @@ final class FunctionLayers {
     /** Whether the text names a version. Berth's own ARNs may have a region such as "local". */
     static boolean isVersion(final String text, final String ownRegion) {
         final String usual =
-                text.replace(
-                        ":lambda:" + ownRegion + ':', ":lambda:" + Caller.DEFAULT_REGION + ':');
+                text.replace(":lambda:" + ownRegion + ':', ":lambda:" + Arn.DEFAULT_REGION + ':');
         return text.length() <= LONGEST_ARN
                 && (text.matches(SHORT_FORM) || usual.matches(VERSION_ARN));
     }

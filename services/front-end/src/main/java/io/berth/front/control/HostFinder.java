@@ -1,11 +1,11 @@
 package io.berth.front.control;
 
+import io.berth.aws.Arn;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.gateway.GatewayErrors;
 import io.berth.front.gateway.ServedSite;
 import io.berth.front.host.HostContent;
 import io.berth.front.host.TenantHost;
-import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.routes.HostNames;
 import io.berth.routes.Site;
@@ -107,8 +107,7 @@ final class HostFinder {
                         .sorted()
                         .toList()) {
             final StoredFunction function =
-                    catalog.read(
-                            new FunctionName(host.tenant(), Caller.DEFAULT_REGION, name, null));
+                    catalog.read(new FunctionName(host.tenant(), Arn.DEFAULT_REGION, name, null));
             for (final StoredFunction one : function.withAliases()) {
                 final HostContent content =
                         HostNames.labelOfFunction(name, one.name().qualifier()).equals(host.label())

@@ -3,9 +3,9 @@ package io.berth.front.control;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.client.FunctionVersions;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.json.Json;
 import io.berth.wire.Qualifier;
@@ -49,7 +49,7 @@ record StoredFunction(FunctionName name, FunctionVersions versions, ObjectNode n
     /** Reads the notes for the command line, whose requests have no region. */
     static StoredFunction read(final Documents documents, final FunctionVersions read) {
         return of(
-                new FunctionName(read.tenant(), Caller.DEFAULT_REGION, read.name(), null),
+                new FunctionName(read.tenant(), Arn.DEFAULT_REGION, read.name(), null),
                 read,
                 documents.notes(read));
     }

@@ -1,6 +1,7 @@
 package io.berth.front.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
@@ -219,8 +220,7 @@ final class MappingJson {
                                 namesLatest ? function + ':' + FunctionName.LATEST : function))
                 .put(
                         "EventSourceMappingArn",
-                        "arn:aws:lambda:%s:%s:event-source-mapping:%s"
-                                .formatted(caller.region(), FunctionName.ACCOUNT, mapping.id()))
+                        Arn.of("lambda", caller.region(), "event-source-mapping:" + mapping.id()))
                 .put(SIZE, batching.size())
                 .put("LastModified", ApiValues.seconds(mapping.modifiedAtMs()))
                 .put("State", stateOf(info))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.Target;
@@ -102,7 +103,7 @@ final class ScheduleJson {
         final ObjectNode document = Json.object();
         document.putObject(WINDOW).put("Mode", "OFF");
         document.putObject(TARGET)
-                .put(ROLE, "arn:aws:iam::" + FunctionName.ACCOUNT + ":role/unused")
+                .put(ROLE, Arn.of("iam", "", "role/unused"))
                 .putObject(RETRY_POLICY)
                 .put(AGE, MAX_AGE_S)
                 .put(RETRIES, MAX_RETRIES);

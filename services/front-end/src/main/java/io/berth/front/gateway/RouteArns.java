@@ -1,7 +1,6 @@
 package io.berth.front.gateway;
 
-import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Caller;
+import io.berth.aws.Arn;
 import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
@@ -31,12 +30,7 @@ record RouteArns(String primary, List<String> toAllow, Set<String> toDeny) {
             final RequestPath path,
             final RouteTree.Match match) {
         final String stage =
-                "arn:aws:execute-api:"
-                        + Caller.DEFAULT_REGION
-                        + ':'
-                        + FunctionName.ACCOUNT
-                        + ':'
-                        + site.name()
+                Arn.of("execute-api", Arn.DEFAULT_REGION, site.name())
                         + '/'
                         + site.stage().name()
                         + '/';

@@ -1,7 +1,7 @@
 package io.berth.front.gateway;
 
+import io.berth.aws.Arn;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Caller;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
 
@@ -16,7 +16,7 @@ public record ServedSite(String tenant, Site site, RouteTree routes) {
         final int colon = name.indexOf(':');
         return new FunctionName(
                 tenant,
-                Caller.DEFAULT_REGION,
+                Arn.DEFAULT_REGION,
                 colon < 0 ? name : name.substring(0, colon),
                 colon < 0 ? null : name.substring(colon + 1));
     }

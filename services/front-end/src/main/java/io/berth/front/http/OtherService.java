@@ -1,6 +1,6 @@
 package io.berth.front.http;
 
-import io.berth.config.AwsServices;
+import io.berth.aws.AwsServices;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.berth.front.logs;
 
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.Arn;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
@@ -44,12 +44,7 @@ record LogGroup(Caller caller, String function) {
     }
 
     String arn() {
-        return "arn:aws:logs:"
-                + caller.region()
-                + ':'
-                + FunctionName.ACCOUNT
-                + ":log-group:"
-                + name();
+        return Arn.of("logs", caller.region(), "log-group:" + name());
     }
 
     LogScan scan(final List<String> streams, final String streamPrefix, final LogScan.Lines lines) {

@@ -2,7 +2,7 @@ package io.berth.front.sts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.Arn;
 import io.berth.front.http.Caller;
 import io.berth.front.http.ErrorFormat;
 import io.berth.front.http.LambdaError;
@@ -57,7 +57,7 @@ public final class StsRoutes {
         final Caller caller = request.caller();
         final String result =
                 RESULT.formatted(
-                        FunctionName.ACCOUNT,
+                        Arn.ACCOUNT,
                         ErrorFormat.escaped(caller.tenant()),
                         ErrorFormat.escaped(caller.accessKeyId()),
                         request.id());

@@ -1,6 +1,6 @@
 package io.berth.front.url;
 
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.Arn;
 import io.berth.front.http.Request;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.LinkedHashMap;
@@ -68,7 +68,7 @@ public final class EventV1 extends EventWriter {
 
     private void writeRequestContext() {
         json.open("requestContext");
-        json.put("accountId", FunctionName.ACCOUNT);
+        json.put("accountId", Arn.ACCOUNT);
         json.put("apiId", context.apiId());
         json.put("deploymentId", context.apiId());
         json.put("domainName", host());
@@ -97,7 +97,7 @@ public final class EventV1 extends EventWriter {
         final String key = context.signer() == null ? null : context.signer().accessKeyId();
         json.open("identity");
         json.put("accessKey", key);
-        json.put("accountId", key == null ? null : FunctionName.ACCOUNT);
+        json.put("accountId", key == null ? null : Arn.ACCOUNT);
         json.put("caller", key);
         for (final String field : UNKNOWN_IDENTITY) {
             json.putJson(field, "null");

@@ -2,7 +2,7 @@ package io.berth.front.url;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.aeron.logbuffer.Header;
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.Arn;
 import io.berth.front.http.Request;
 import io.berth.routes.RequestPath;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -73,7 +73,7 @@ public final class EventV2 extends EventWriter {
     private void writeRequestContext() {
         final boolean isAnonymous = context.signer() == null && context.resource().isEmpty();
         json.open("requestContext");
-        json.put("accountId", isAnonymous ? "anonymous" : FunctionName.ACCOUNT);
+        json.put("accountId", isAnonymous ? "anonymous" : Arn.ACCOUNT);
         json.put("apiId", context.apiId());
         json.put("domainName", host());
         json.put("domainPrefix", context.apiId());
@@ -104,7 +104,7 @@ public final class EventV2 extends EventWriter {
         json.open("authorizer");
         json.open("iam");
         json.put("accessKey", key);
-        json.put("accountId", FunctionName.ACCOUNT);
+        json.put("accountId", Arn.ACCOUNT);
         json.put("callerId", key);
         json.put("userId", key);
         json.put("userArn", userArn());

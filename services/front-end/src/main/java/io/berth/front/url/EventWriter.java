@@ -3,7 +3,7 @@ package io.berth.front.url;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.Arn;
 import io.berth.front.http.Request;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.nio.ByteBuffer;
@@ -133,7 +133,7 @@ abstract class EventWriter {
     }
 
     final String userArn() {
-        return "arn:aws:iam::" + FunctionName.ACCOUNT + ":user/" + context.signer().accessKeyId();
+        return Arn.of("iam", "", "user/") + context.signer().accessKeyId();
     }
 
     /** Returns null if the body is not UTF-8. */

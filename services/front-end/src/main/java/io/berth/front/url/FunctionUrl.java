@@ -2,8 +2,8 @@ package io.berth.front.url;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.aws.Arn;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.wire.NameText;
@@ -30,7 +30,7 @@ public record FunctionUrl(FunctionName function, String id) {
             throw forbidden();
         }
         return new FunctionUrl(
-                new FunctionName(tenant, Caller.DEFAULT_REGION, form.group(1), form.group(2)),
+                new FunctionName(tenant, Arn.DEFAULT_REGION, form.group(1), form.group(2)),
                 form.group(3));
     }
 

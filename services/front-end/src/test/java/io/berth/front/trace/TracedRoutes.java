@@ -2,6 +2,7 @@ package io.berth.front.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.aws.Arn;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
@@ -134,7 +135,7 @@ final class TracedRoutes implements Invoker, Authenticator, AutoCloseable {
     @Override
     public Caller identify(final Request request) {
         signedTraceparent = request.header("traceparent");
-        return new Caller("shop", Caller.DEFAULT_REGION, "KEY");
+        return new Caller("shop", Arn.DEFAULT_REGION, "KEY");
     }
 
     @Override

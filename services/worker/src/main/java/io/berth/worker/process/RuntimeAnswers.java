@@ -2,10 +2,10 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.aws.Arn;
 import io.berth.transport.HttpHeads;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.TraceHeader;
-import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.SandboxSpec;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -16,10 +16,7 @@ final class RuntimeAnswers {
     /** The body of a 202 response, which some clients read. */
     private static final byte[] STATUS_OK = "{\"status\":\"OK\"}".getBytes(UTF_8);
 
-    static final String ACCOUNT = "000000000000";
-
-    private static final String ARN =
-            "arn:aws:lambda:" + Runtimes.REGION + ":" + ACCOUNT + ":function:";
+    private static final String ARN = Arn.ofFunction(Arn.DEFAULT_REGION, "");
 
     static final RuntimeAnswer OK = json(HttpResponseStatus.OK, STATUS_OK);
     static final RuntimeAnswer ACCEPTED = json(HttpResponseStatus.ACCEPTED, STATUS_OK);

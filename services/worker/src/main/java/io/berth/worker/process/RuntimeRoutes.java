@@ -2,6 +2,7 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.aws.Arn;
 import io.berth.worker.extension.Refusal;
 import io.berth.worker.logs.JsonObject;
 import io.netty.handler.codec.http.HttpRequest;
@@ -103,7 +104,7 @@ final class RuntimeRoutes {
                         .put(
                                 "accountId",
                                 features != null && features.contains("accountId")
-                                        ? RuntimeAnswers.ACCOUNT
+                                        ? Arn.ACCOUNT
                                         : null);
         return RuntimeAnswers.toExtension("Lambda-Extension-Identifier", id, function.toString());
     }

@@ -1,5 +1,6 @@
 package io.berth.worker.runtime;
 
+import io.berth.aws.Arn;
 import io.berth.code.LogSettings;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;
@@ -28,8 +29,8 @@ final class LambdaEnvironment {
     /** Variables that a function can override. AWS SDKs don't start without a region and a key. */
     private static final Map<String, String> DEFAULTS =
             Map.ofEntries(
-                    Map.entry("AWS_REGION", Runtimes.REGION),
-                    Map.entry("AWS_DEFAULT_REGION", Runtimes.REGION),
+                    Map.entry("AWS_REGION", Arn.DEFAULT_REGION),
+                    Map.entry("AWS_DEFAULT_REGION", Arn.DEFAULT_REGION),
                     Map.entry(KEY_ID, "berth"),
                     Map.entry(SECRET, "berth"),
                     Map.entry("AWS_XRAY_CONTEXT_MISSING", "LOG_ERROR"),

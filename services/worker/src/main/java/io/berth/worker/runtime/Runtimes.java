@@ -20,8 +20,6 @@ import java.util.function.Consumer;
  * Chooses a function's interpreter, and builds its command and environment. Thread safe; may block.
  */
 public final class Runtimes {
-    /** The region that functions see. */
-    public static final String REGION = "us-east-1";
 
     /** Creates and returns the worker's private directory. */
     public interface Home {

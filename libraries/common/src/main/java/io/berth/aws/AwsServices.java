@@ -1,4 +1,4 @@
-package io.berth.config;
+package io.berth.aws;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

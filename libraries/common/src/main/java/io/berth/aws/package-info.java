@@ -1,0 +1,2 @@
+/** The names that Berth shares with AWS. */
+package io.berth.aws;
