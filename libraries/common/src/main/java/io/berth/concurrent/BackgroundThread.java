@@ -3,6 +3,7 @@ package io.berth.concurrent;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -25,12 +26,11 @@ public final class BackgroundThread implements AutoCloseable {
     /** Returns a serial executor whose daemon thread exits when there are no tasks. */
     public static Executor onDemand(final String name) {
         return new ThreadPoolExecutor(
-                0,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                work -> new BackgroundThread(name, 0, work).thread);
+                0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
+    }
+
+    public static ThreadFactory daemons(final String name) {
+        return work -> new BackgroundThread(name, 0, work).thread;
     }
 
     public void start() {

@@ -1,8 +1,8 @@
 package io.berth.errors;
 
 /**
- * An error that the user can fix, such as an invalid flag or an unreadable file. Printed as one
- * line without a stack trace; the exit code is 2.
+ * An error that the user can fix, such as an invalid flag or an unreadable file. A command prints
+ * it as one line and exits with 2, and a front end responds with 400.
  */
 public class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,8 +1,10 @@
 package io.berth.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -63,6 +65,17 @@ public final class Json {
             return MAPPER.writeValueAsBytes(value);
         } catch (final JsonProcessingException ex) {
             throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Validates one JSON value and returns its first token, or null if the input is blank. */
+    public static JsonToken skim(final byte[] json) throws IOException {
+        try (JsonParser parser = Json.parser(json)) {
+            final JsonToken first = parser.nextToken();
+            if (parser.skipChildren().nextToken() != null) {
+                throw new JsonParseException(parser, "More than one value");
+            }
+            return first;
         }
     }
 }

@@ -12,7 +12,7 @@ import io.berth.errors.Failure;
 import io.berth.events.NewEvent;
 import io.berth.events.Page;
 import io.berth.events.StoreLimits;
-import io.berth.front.http.Request;
+import io.berth.front.invoke.Invocation;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Harness;
@@ -125,7 +125,7 @@ public final class EventBench extends Harness {
                 if (function.equals(CALLED)) {
                     caller.call();
                 } else {
-                    caller.sendEvent(Request.newId(), 1, payload);
+                    caller.sendEvent(Invocation.newId(), 1, payload);
                 }
             }
 
@@ -144,7 +144,7 @@ public final class EventBench extends Harness {
         return store.client()
                 .submit(
                         new NewEvent(
-                                Request.newId(),
+                                Invocation.newId(),
                                 io.berth.events.Target.of(TENANT, STORED),
                                 payloadBytes,
                                 0,

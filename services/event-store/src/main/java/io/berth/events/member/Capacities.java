@@ -7,8 +7,8 @@ import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.FunctionCapacity;
 import io.berth.control.ProvisionedMemory;
+import io.berth.errors.Failure;
 import io.berth.events.Target;
-import io.berth.front.http.LambdaError;
 import io.berth.front.http.TenantPool;
 import java.io.IOException;
 import java.util.List;
@@ -54,7 +54,7 @@ final class Capacities {
             if (update.isDone() && ageNs() >= ageNs) {
                 try {
                     update = CompletableFuture.runAsync(this::ask, threads.of(target.tenant()));
-                } catch (final LambdaError tooMany) {
+                } catch (final Failure tooMany) {
                     // The next use tries again.
                 }
             }

@@ -1,22 +1,20 @@
 package io.berth.events.member;
 
+import io.berth.client.BerthClient;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.concurrent.Throttle;
+import io.berth.errors.Failure;
 import io.berth.events.Target;
 import io.berth.events.state.Event;
 import io.berth.events.state.RunResult;
-import io.berth.front.cell.CellClients;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.LambdaError;
-import io.berth.front.http.Request;
 import io.berth.front.invoke.FunctionError;
 import io.berth.front.invoke.Invocation;
+import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.OnDemandClient;
-import io.berth.front.invoke.Outcomes;
 import io.berth.front.repeat.NodeAttemptLookup;
 import io.berth.front.repeat.OnceInvoker;
 import io.berth.wire.CallAttributes;
@@ -24,7 +22,6 @@ import io.berth.wire.Qualifier;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -46,17 +43,9 @@ final class FunctionCalls implements AutoCloseable {
     private final BackgroundThread care = new BackgroundThread("berth-events-care", 0, this::care);
 
     FunctionCalls(final ClusterKeys keys, final Consumer<String> log) {
-        final Throttle errors = new Throttle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
         client =
                 new OnDemandClient(
-                        () ->
-                                CellClients.connectForCalls(
-                                        keys.cluster(),
-                                        error -> {
-                                            if (errors.admits(error)) {
-                                                log.accept("cluster client: " + error);
-                                            }
-                                        }));
+                        () -> BerthClient.connect(Invoker.contextOf(keys.cluster(), true, log)));
         once = new OnceInvoker(client, new NodeAttemptLookup(keys.nodes()), System::nanoTime);
         care.start();
     }
@@ -98,7 +87,7 @@ final class FunctionCalls implements AutoCloseable {
 
     /** Calls a function with a batch of records, which their broker still has. */
     CompletableFuture<RunResult> runBatch(final Target target, final byte[] payload) {
-        final String id = Request.newId().toString();
+        final String id = Invocation.newId().toString();
         return call(id, () -> client.invoke(invocation(target, id, "", payload, null, 0)));
     }
 
@@ -139,12 +128,12 @@ final class FunctionCalls implements AutoCloseable {
         if (result.isOk()) {
             return new RunResult(RunResult.Kind.SUCCESS, version, result.payload());
         }
-        if (result.end() == ClientEnd.RAN || Outcomes.why(result) == EndReason.START_FAILED) {
+        if (result.end() == ClientEnd.RAN || Invocation.why(result) == EndReason.START_FAILED) {
             return new RunResult(
                     RunResult.Kind.ERROR, version, FunctionError.of(result, id).json());
         }
         return RunResult.of(
-                switch (Outcomes.why(result)) {
+                switch (Invocation.why(result)) {
                     case UNKNOWN_FUNCTION, UNKNOWN_TENANT, INVALID_ARGUMENT ->
                             RunResult.Kind.NO_FUNCTION;
                     case FUNCTION_DISABLED -> RunResult.Kind.NO_CONCURRENCY;
@@ -154,13 +143,13 @@ final class FunctionCalls implements AutoCloseable {
                 result.message());
     }
 
-    /** As in Lambda's API, only a status of 429 or 5xx says that the function has not run. */
     private static RunResult resultOf(final Throwable failure) {
         final Throwable cause =
                 failure instanceof CompletionException ? failure.getCause() : failure;
         final boolean isClear =
-                cause instanceof LambdaError error
-                        && (error.status() == 429 || error.status() >= 500);
+                cause instanceof final Failure known
+                        && (known.kind() == Failure.Kind.BUSY
+                                || known.kind() == Failure.Kind.UNAVAILABLE);
         return RunResult.of(
                 isClear ? RunResult.Kind.NOT_RUN : RunResult.Kind.UNKNOWN,
                 String.valueOf(cause.getMessage()));

@@ -4,12 +4,13 @@ import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.BerthClient;
 import io.berth.client.ClusterHandle;
-import io.berth.client.protocol.ClientSettings;
 import io.berth.code.CodeClient;
 import io.berth.control.AnyNode;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.events.EventClient;
-import io.berth.front.http.LambdaError;
 import io.berth.front.http.TenantPool;
+import io.berth.front.invoke.Invoker;
 import io.berth.wire.NameText;
 import java.time.Duration;
 import java.util.Map;
@@ -27,7 +28,6 @@ import org.agrona.CloseHelper;
 public final class CellClients implements AutoCloseable {
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(10);
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(4);
-    private static final int MAX_WORKERS = 1_024;
 
     private final ClusterHandle cluster;
     private final boolean pipelining;
@@ -40,8 +40,6 @@ public final class CellClients implements AutoCloseable {
 
     private AdminClient admin;
     private long askedNs;
-    private String lastError;
-    private long lastErrorNs;
 
     /** Starts connecting in the background. */
     public CellClients(
@@ -54,43 +52,7 @@ public final class CellClients implements AutoCloseable {
 
     /** Starts connecting another client like {@link #calls}. The caller must close it. */
     public BerthClient connectForCalls() {
-        return connect(cluster, pipelining, this::tell);
-    }
-
-    /**
-     * Starts connecting a client whose runs outlive it. {@code errors} receives one line for each
-     * error.
-     */
-    public static BerthClient connectForCalls(
-            final ClusterHandle cluster, final Consumer<String> errors) {
-        return connect(cluster, true, errors);
-    }
-
-    private static BerthClient connect(
-            final ClusterHandle cluster, final boolean pipelining, final Consumer<String> errors) {
-        return BerthClient.connect(
-                cluster.invokeContext()
-                        .settings(
-                                ClientSettings.defaults()
-                                        .with(draft -> configure(draft, pipelining)))
-                        .maxWorkerConnections(MAX_WORKERS)
-                        .errorHandler(error -> errors.accept(error.toString())));
-    }
-
-    private static void configure(final ClientSettings.Draft settings, final boolean pipelining) {
-        settings.pipelining = pipelining;
-        settings.slotsWanted = ClientSettings.MAX_SLOTS;
-        settings.runsOutlive = true; // an SDK retry can fetch the result via another front end
-    }
-
-    /** Logs an error. Repeats, which are constant in an outage, are logged once a minute. */
-    private synchronized void tell(final String error) {
-        if (!error.equals(lastError)
-                || System.nanoTime() - lastErrorNs > TimeUnit.MINUTES.toNanos(1)) {
-            lastError = error;
-            lastErrorNs = System.nanoTime();
-            log.accept("cluster client: " + error);
-        }
+        return BerthClient.connect(Invoker.contextOf(cluster, pipelining, log));
     }
 
     /** Returns a new client of the nodes' control services. */
@@ -115,7 +77,7 @@ public final class CellClients implements AutoCloseable {
     /**
      * Runs a blocking query on the admin client, one thread at a time.
      *
-     * @throws LambdaError on a timeout, a denied key or an invalid argument.
+     * @throws Failure on a timeout, a denied key or an invalid argument.
      */
     public <T> T ask(final Function<AdminClient, T> question) {
         final long deadlineNs = System.nanoTime() + QUESTION_LIMIT.toNanos();
@@ -138,14 +100,16 @@ public final class CellClients implements AutoCloseable {
             return question.apply(admin);
         } catch (final AdminException ex) {
             if (ex.isNotAllowed()) {
-                throw LambdaError.denied(
+                throw new Failure(
+                        Failure.Kind.DENIED,
                         "This front end's key is not an owner of the tenant: an operator can grant"
                                 + " that with 'berth keys add'.");
             }
-            throw LambdaError.service(
+            throw new Failure(
+                    Failure.Kind.UNAVAILABLE,
                     "The front end could not query the cluster: " + ex.getMessage());
         } catch (final IllegalArgumentException ex) {
-            throw LambdaError.invalidParameter(ex.getMessage());
+            throw new UserError(ex.getMessage());
         } finally {
             askedNs = System.nanoTime();
             asking.unlock();
@@ -172,7 +136,8 @@ public final class CellClients implements AutoCloseable {
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
         }
-        throw LambdaError.service("The cluster has not responded to earlier requests yet.");
+        throw new Failure(
+                Failure.Kind.UNAVAILABLE, "The cluster has not responded to earlier requests yet.");
     }
 
     /**

@@ -3,6 +3,7 @@ package io.berth.front.control;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -41,7 +42,7 @@ final class AliasRoutes {
     private Response create(final Request request) {
         final Input input = Input.of(request).require("Name", VERSION);
         final FunctionName name =
-                FunctionName.of(request).withQualifier(input.text("Name", 128, NAME));
+                FunctionNames.of(request).withQualifier(input.text("Name", 128, NAME));
         catalog.change(
                 name,
                 alias -> {
@@ -157,7 +158,7 @@ final class AliasRoutes {
     }
 
     private Response list(final Request request) {
-        final StoredFunction function = catalog.read(FunctionName.of(request)).existing();
+        final StoredFunction function = catalog.read(FunctionNames.of(request)).existing();
         final String version = request.query(VERSION);
         return Pages.of(
                 request,
@@ -173,7 +174,7 @@ final class AliasRoutes {
     }
 
     private static FunctionName nameOf(final Request request) {
-        return FunctionName.of(request)
+        return FunctionNames.of(request)
                 .withQualifier(Input.matching(request.parameter("alias"), "Name", NAME));
     }
 

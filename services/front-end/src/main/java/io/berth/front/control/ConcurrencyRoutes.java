@@ -5,6 +5,7 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -59,7 +60,7 @@ final class ConcurrencyRoutes {
     }
 
     private void setReserved(final Request request, final long slots) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         if (name.qualifier() != null) {
             throw LambdaError.invalidParameter(
                     "This operation is permitted on Lambda functions only. Aliases and versions do not support this operation. "
@@ -78,7 +79,7 @@ final class ConcurrencyRoutes {
         return Response.json(
                 200,
                 reserved(
-                        catalog.describe(catalog.read(FunctionName.of(request)))
+                        catalog.describe(catalog.read(FunctionNames.of(request)))
                                 .settings()
                                 .reservedConcurrency()));
     }
@@ -94,7 +95,7 @@ final class ConcurrencyRoutes {
                 Input.of(request).require(PROVISIONED).number(PROVISIONED, 1, 1_000_000);
         final String now = Configuration.date(Instant.now());
         catalog.change(
-                FunctionName.of(request),
+                FunctionNames.of(request),
                 function -> {
                     final Qualifier of = function.aliasOrVersion();
                     if (of.route().version() == 0) {
@@ -153,7 +154,7 @@ final class ConcurrencyRoutes {
     }
 
     private Response listProvisioned(final Request request) {
-        final StoredFunction function = catalog.read(FunctionName.of(request)).existing();
+        final StoredFunction function = catalog.read(FunctionNames.of(request)).existing();
         return Pages.of(
                 request,
                 "ProvisionedConcurrencyConfigs",
@@ -165,7 +166,7 @@ final class ConcurrencyRoutes {
     }
 
     private static FunctionName qualified(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         if (name.isLatest()) {
             throw LambdaError.invalidParameter(
                     "The function resource provided must be an alias or a published version.");

@@ -8,6 +8,7 @@ import io.berth.front.host.HostContent;
 import io.berth.front.host.Hosts;
 import io.berth.front.host.TenantHost;
 import io.berth.front.host.Tenants;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -119,7 +120,7 @@ public final class ControlPlane {
                                 200,
                                 Map.of(
                                         "FunctionName",
-                                        catalog.read(FunctionName.of(request))
+                                        catalog.read(FunctionNames.of(request))
                                                 .existing()
                                                 .name()
                                                 .name())));

@@ -10,6 +10,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.schemas.protocol.SandboxKind;
@@ -115,7 +116,7 @@ final class FunctionLists {
     private ObjectNode show(final Request request, final Item item, final boolean withVersions) {
         final FunctionVersions versions = item.versions(request.tenant());
         final FunctionName name =
-                FunctionName.parse(request.caller(), item.name, null)
+                FunctionNames.parse(request.caller(), item.name, null)
                         .withQualifier(withVersions ? Qualifier.nameOf(item.version) : null);
         return Configuration.readForList(catalog, item.settings(request.tenant()))
                 .listed(
@@ -223,7 +224,7 @@ final class FunctionLists {
                 one -> Pages.keyOf(one.name()),
                 one -> {
                     final String[] parts = (one.name() + ':' + Qualifier.LATEST).split(":");
-                    final FunctionName name = FunctionName.parse(request.caller(), parts[0], null);
+                    final FunctionName name = FunctionNames.parse(request.caller(), parts[0], null);
                     final StoredFunction function =
                             read.computeIfAbsent(parts[0], any -> catalog.readForList(name))
                                     .as(withVersions ? parts[1] : null);

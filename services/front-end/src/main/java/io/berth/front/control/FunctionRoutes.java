@@ -5,6 +5,7 @@ import io.berth.client.AdminVersions;
 import io.berth.code.Archive;
 import io.berth.code.Manifest;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -99,7 +100,7 @@ final class FunctionRoutes {
     private static FunctionName newName(final Request request, final Input input) {
         final FunctionName name =
                 latest(
-                        FunctionName.parse(
+                        FunctionNames.parse(
                                 request.caller(), input.text("FunctionName", 140, NEW_NAME), null));
         if (name.name().length() > NameText.MAX_BYTES) {
             throw LambdaError.invalidParameter(
@@ -122,7 +123,7 @@ final class FunctionRoutes {
     }
 
     private Response configure(final Request request) {
-        final FunctionName name = latest(FunctionName.of(request));
+        final FunctionName name = latest(FunctionNames.of(request));
         final Warnings warnings = new Warnings();
         final Input input = Input.of(request);
         final String deadLetter = deadLetterOf(name, input);
@@ -153,7 +154,7 @@ final class FunctionRoutes {
     }
 
     private Response updateCode(final Request request) {
-        final FunctionName name = latest(FunctionName.of(request));
+        final FunctionName name = latest(FunctionNames.of(request));
         try (CodeUpload upload = new CodeUpload()) {
             final Input input = upload.read(request.body());
             final Archive archive = upload.archive(input);
@@ -194,7 +195,7 @@ final class FunctionRoutes {
     }
 
     private Response publish(final Request request) {
-        final FunctionName name = latest(FunctionName.of(request));
+        final FunctionName name = latest(FunctionNames.of(request));
         final Input input = Input.of(request);
         input.refuse("PublishTo");
         final String description = input.text("Description", 256);
@@ -240,11 +241,11 @@ final class FunctionRoutes {
     }
 
     private Response configuration(final Request request) {
-        return Response.json(200, whole(FunctionName.of(request)));
+        return Response.json(200, whole(FunctionNames.of(request)));
     }
 
     private Response get(final Request request) {
-        final StoredFunction function = catalog.read(FunctionName.of(request));
+        final StoredFunction function = catalog.read(FunctionNames.of(request));
         final Configuration configuration = Configuration.read(catalog, function);
         final ObjectNode answer = Json.object().set("Configuration", configuration.whole(function));
         final ObjectNode code = answer.putObject("Code");
@@ -252,7 +253,7 @@ final class FunctionRoutes {
             code.put("RepositoryType", "S3")
                     .put(
                             "Location",
-                            request.baseUrl() + ALL + '/' + function.name().inCell() + "/code");
+                            request.baseUrl() + ALL + '/' + function.name().inCluster() + "/code");
         }
         if (!function.note(TagRoutes.TAGS).isEmpty()) {
             answer.set(TagRoutes.TAGS, function.note(TagRoutes.TAGS));
@@ -268,7 +269,7 @@ final class FunctionRoutes {
     private Response download(final Request request) {
         final Manifest manifest =
                 catalog.documents.manifest(
-                        catalog.describe(catalog.read(FunctionName.of(request))).settings());
+                        catalog.describe(catalog.read(FunctionNames.of(request))).settings());
         if (manifest == null) {
             throw StoredFunction.noResource();
         }
@@ -276,19 +277,19 @@ final class FunctionRoutes {
     }
 
     private Response versions(final Request request) {
-        final StoredFunction function = catalog.readForList(FunctionName.of(request)).existing();
+        final StoredFunction function = catalog.readForList(FunctionNames.of(request)).existing();
         return Pages.of(
                 request,
                 "Versions",
                 function.versions().versions().stream().map(one -> function.as(one.name())),
-                one -> Pages.keyOf(one.name().inCell()),
+                one -> Pages.keyOf(one.name().inCluster()),
                 one ->
                         Configuration.readForList(catalog, catalog.describe(one).settings())
                                 .listed(one));
     }
 
     private Response delete(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         if (name.qualifier() == null) {
             catalog.delete(name);
         } else if (name.isLatest()) {

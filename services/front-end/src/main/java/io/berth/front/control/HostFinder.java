@@ -1,6 +1,8 @@
 package io.berth.front.control;
 
 import io.berth.aws.Arn;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.gateway.GatewayErrors;
 import io.berth.front.gateway.ServedSite;
@@ -46,7 +48,8 @@ final class HostFinder {
     HostContent find(final TenantHost host) {
         try {
             return contentOf(host);
-        } catch (final LambdaError ex) {
+        } catch (final LambdaError | Failure | UserError failure) {
+            final LambdaError ex = LambdaError.of(failure);
             // The caller is an application's visitor, to whom the API's errors mean nothing.
             if (ex.status() == 403) {
                 throw GatewayErrors.of(

@@ -2,6 +2,7 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -37,7 +38,7 @@ final class PolicyRoutes {
     }
 
     private Response get(final Request request) {
-        final StoredFunction function = catalog.read(FunctionName.of(request));
+        final StoredFunction function = catalog.read(FunctionNames.of(request));
         if (function.note(POLICY).isEmpty()) {
             throw StoredFunction.noResource();
         }
@@ -48,7 +49,7 @@ final class PolicyRoutes {
     }
 
     private Response add(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         final Input input = Input.of(request).require("StatementId", "Action", "Principal");
         if (Qualifier.LATEST.equals(name.qualifier())) {
             throw LambdaError.invalidParameter(
@@ -85,7 +86,7 @@ final class PolicyRoutes {
     private Response remove(final Request request) {
         final String id = request.parameter("id");
         catalog.change(
-                FunctionName.of(request),
+                FunctionNames.of(request),
                 function -> {
                     if (!function.versions().exists()) {
                         throw LambdaError.notFound("No policy found for: " + function.name().arn());

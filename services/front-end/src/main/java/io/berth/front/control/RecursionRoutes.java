@@ -2,6 +2,7 @@ package io.berth.front.control;
 
 import io.berth.code.Manifest;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -49,7 +50,7 @@ final class RecursionRoutes {
     }
 
     private static FunctionName nameOf(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         if (name.qualifier() != null) {
             throw LambdaError.invalidParameter(
                     "The recursion setting applies to all versions of a function. Specify a function name or an unqualified function ARN.");

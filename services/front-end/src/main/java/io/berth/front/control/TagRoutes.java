@@ -2,6 +2,7 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.cell.FunctionName;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -123,7 +124,7 @@ public final class TagRoutes {
                 default -> LambdaError.unsupported("A tag on anything but a function");
             };
         }
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         if (name.qualifier() != null) {
             throw LambdaError.invalidParameter(
                     "Tags on function aliases and versions are not supported. Please specify a function ARN.");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.host.HostContent;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -93,12 +94,12 @@ final class UrlConfigRoutes {
     }
 
     private Response list(final Request request) {
-        final StoredFunction function = existing(catalog.read(FunctionName.of(request)).as(null));
+        final StoredFunction function = existing(catalog.read(FunctionNames.of(request)).as(null));
         return Pages.of(
                 request,
                 "FunctionUrlConfigs",
                 function.withAliases().stream().filter(one -> one.note(URL).isObject()),
-                one -> one.name().inCell(),
+                one -> one.name().inCluster(),
                 one -> whole(request, one));
     }
 
@@ -195,7 +196,7 @@ final class UrlConfigRoutes {
     }
 
     private static FunctionName nameOf(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         Input.matching(name.qualifier(), "Qualifier", "((?!^\\d+$)^[0-9a-zA-Z-_]+$)");
         return name;
     }

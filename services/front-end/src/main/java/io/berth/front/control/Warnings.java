@@ -56,7 +56,7 @@ final class Warnings {
                             response.header(HEADER, warning);
                             log.accept(
                                     "warning: function %s/%s: %s"
-                                            .formatted(name.tenant(), name.inCell(), warning));
+                                            .formatted(name.tenant(), name.inCluster(), warning));
                         });
         return response;
     }

@@ -73,7 +73,7 @@ public final class AsyncInvoke implements InvokeRoutes.EventHandler {
             final Invocation call, final String key, final long delayMs) {
         final NewEvent unique =
                 new NewEvent(
-                        Request.newId(),
+                        Invocation.newId(),
                         ApiValues.targetOf(call.function()),
                         call.payload(),
                         delayMs,
@@ -107,9 +107,11 @@ public final class AsyncInvoke implements InvokeRoutes.EventHandler {
         }
         return switch (outcome) {
             case NOT_FOUND ->
-                    function.withQualifier(
-                                    Objects.toString(function.qualifier(), FunctionName.LATEST))
-                            .notFound();
+                    LambdaError.of(
+                            function.withQualifier(
+                                            Objects.toString(
+                                                    function.qualifier(), FunctionName.LATEST))
+                                    .notFound());
             case CONFLICT ->
                     LambdaError.conflict(
                             "Event "

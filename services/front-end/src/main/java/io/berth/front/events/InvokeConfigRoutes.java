@@ -1,6 +1,7 @@
 package io.berth.front.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
 import io.berth.events.InvokeConfig;
@@ -12,6 +13,7 @@ import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
 import io.berth.front.http.Caller;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -82,7 +84,7 @@ final class InvokeConfigRoutes {
     }
 
     private Response write(final Request request, final boolean merges) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         final Input input = Input.of(request);
         if (!input.has(RETRIES) && !input.has(AGE) && !input.has(DESTINATIONS)) {
             throw LambdaError.invalidParameter(
@@ -149,7 +151,7 @@ final class InvokeConfigRoutes {
                                     quote(destinations, ON_SUCCESS),
                                     quote(destinations, ON_FAILURE)));
         }
-        final FunctionName name = FunctionName.parse(caller, arn, null);
+        final FunctionName name = FunctionNames.parse(caller, arn, null);
         // An explicit $LATEST is kept, because deployment tools compare the ARN that they read
         // back.
         return name.qualifier() == null ? name.name() : name.name() + ':' + name.qualifier();
@@ -164,7 +166,7 @@ final class InvokeConfigRoutes {
         for (final String name : List.of(config.onSuccess(), config.onFailure())) {
             if (!name.isEmpty()
                     && QueueArn.parse(name).isEmpty()
-                    && !exists.test(FunctionName.parse(caller, name, null))) {
+                    && !exists.test(FunctionNames.parse(caller, name, null))) {
                 return LambdaError.invalidParameter(
                         "The destination ARN " + ApiValues.arnOf(caller, name) + " is invalid.");
             }
@@ -173,12 +175,12 @@ final class InvokeConfigRoutes {
     }
 
     private Response get(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         return Response.json(200, show(request.caller(), find(read(name).orElse(List.of()), name)));
     }
 
     private Response list(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         final Optional<List<InvokeConfig>> configs = read(name);
         if (configs.isPresent() && !exists.test(name.withQualifier(null))) {
             throw noFunction();
@@ -192,7 +194,7 @@ final class InvokeConfigRoutes {
     }
 
     private Response delete(final Request request) {
-        final FunctionName name = FunctionName.of(request);
+        final FunctionName name = FunctionNames.of(request);
         final Outcome outcome = store.deleteConfig(ApiValues.targetOf(name));
         if (outcome == Outcome.NOT_FOUND) {
             throw noConfig(name);
@@ -211,7 +213,7 @@ final class InvokeConfigRoutes {
         try {
             threads.of(name.tenant()).execute(() -> remove(name, deletedAtMs, removal));
             removal.completeOnTimeout(null, REMOVAL_WAIT_MS, TimeUnit.MILLISECONDS).join();
-        } catch (final LambdaError busy) {
+        } catch (final Failure busy) {
             logLeftOver(name, busy);
         }
     }
@@ -245,7 +247,7 @@ final class InvokeConfigRoutes {
         log.accept(
                 ("%s/%s is deleted, but any event invoke configuration remains until 'berth events"
                                 + " config --reset' removes it: %s")
-                        .formatted(name.tenant(), name.inCell(), cause.getMessage()));
+                        .formatted(name.tenant(), name.inCluster(), cause.getMessage()));
     }
 
     private Optional<List<InvokeConfig>> read(final FunctionName name) {
@@ -253,7 +255,7 @@ final class InvokeConfigRoutes {
     }
 
     private static boolean belongsTo(final InvokeConfig config, final FunctionName name) {
-        return config.target().qualifiedName().equals(name.inCell());
+        return config.target().qualifiedName().equals(name.inCluster());
     }
 
     private static InvokeConfig find(final List<InvokeConfig> configs, final FunctionName name) {

@@ -11,6 +11,7 @@ import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.control.TagRoutes;
 import io.berth.front.http.Caller;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.json.Json;
 import java.io.IOException;
@@ -142,7 +143,7 @@ final class MappingJson {
         Target target = old.target();
         if (input.has(FUNCTION)) {
             final FunctionName function =
-                    FunctionName.parse(caller, input.text(FUNCTION, 256), null);
+                    FunctionNames.parse(caller, input.text(FUNCTION, 256), null);
             target = ApiValues.targetOf(function);
             document.put(
                     NAMED,

@@ -12,6 +12,7 @@ import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
 import io.berth.front.http.Caller;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -102,7 +103,8 @@ final class MappingRoutes {
         final FunctionName function =
                 request.query("FunctionName") == null
                         ? null
-                        : FunctionName.parse(request.caller(), request.query("FunctionName"), null);
+                        : FunctionNames.parse(
+                                request.caller(), request.query("FunctionName"), null);
         return Pages.of(
                 request,
                 "EventSourceMappings",
@@ -116,7 +118,7 @@ final class MappingRoutes {
                         .filter(
                                 info ->
                                         function == null
-                                                || function.inCell()
+                                                || function.inCluster()
                                                         .equals(
                                                                 info.mapping()
                                                                         .target()

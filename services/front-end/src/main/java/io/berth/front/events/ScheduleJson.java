@@ -8,11 +8,10 @@ import io.berth.aws.Arn;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.Target;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
-import io.berth.front.invoke.InvokeInput;
 import io.berth.json.Json;
 import java.io.IOException;
 import java.util.Objects;
@@ -86,13 +85,13 @@ final class ScheduleJson {
                 "KinesisParameters",
                 "SageMakerPipelineParameters",
                 "SqsParameters");
-        return ApiValues.targetOf(FunctionName.parse(caller, arn, null));
+        return ApiValues.targetOf(FunctionNames.parse(caller, arn, null));
     }
 
     private static String payloadOf(final Input target) {
         final String payload = Objects.toString(target.text("Input", Integer.MAX_VALUE), "");
         try {
-            return InvokeInput.skim(payload.getBytes(UTF_8)) == null ? "" : payload;
+            return Json.skim(payload.getBytes(UTF_8)) == null ? "" : payload;
         } catch (final IOException notJson) {
             throw LambdaError.invalidParameter("The Input of a function must be valid JSON.");
         }

@@ -1,6 +1,7 @@
 package io.berth.front.http;
 
 import io.berth.concurrent.TenantShares;
+import io.berth.errors.Failure;
 import io.berth.transport.HttpHeads;
 import io.berth.transport.ShortWrites;
 import io.netty.buffer.Unpooled;
@@ -170,8 +171,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             if (state != State.DISCARDING) {
                 receive(part);
             }
-        } catch (final LambdaError refusal) {
-            refuse(refusal);
+        } catch (final LambdaError | Failure refusal) {
+            refuse(LambdaError.of(refusal));
         } finally {
             ReferenceCountUtil.release(part);
         }
@@ -236,8 +237,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             waitForPeer();
             try {
                 onAdmission(head, tenant);
-            } catch (final LambdaError refusal) {
-                refuse(refusal);
+            } catch (final LambdaError | Failure refusal) {
+                refuse(LambdaError.of(refusal));
             }
             readPipelined();
         }

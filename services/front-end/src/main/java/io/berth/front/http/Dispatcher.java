@@ -164,7 +164,8 @@ final class Dispatcher {
 
     LambdaError errorOf(final Request request, final Throwable failure) {
         final Throwable cause = causeOf(failure);
-        if (cause instanceof final LambdaError error) {
+        final LambdaError error = LambdaError.of(cause);
+        if (error != null) {
             return error;
         }
         tell("request " + request.id(), cause);
@@ -178,7 +179,7 @@ final class Dispatcher {
     /** Logs why a streamed body ended early, unless its route has dealt with that. */
     void onCutOff(final Throwable failure) {
         final Throwable cause = causeOf(failure);
-        if (!(cause instanceof LambdaError)) {
+        if (LambdaError.of(cause) == null) {
             tell("a streamed response", cause);
         }
     }

@@ -2,6 +2,8 @@ package io.berth.front.http;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -39,6 +41,27 @@ public final class LambdaError extends RuntimeException {
         this.status = status;
         this.type = type;
         saysWhoseFault = !type.equals("ValidationException");
+    }
+
+    /** Returns Lambda's form of an expected error, or null for any other exception. */
+    public static LambdaError of(final Throwable error) {
+        final String message = error.getMessage();
+        if (error instanceof final Failure failure) {
+            return switch (failure.kind()) {
+                case NOT_FOUND -> notFound(message);
+                case CONFLICT -> conflict(message);
+                case DENIED -> denied(message);
+                case STORAGE_FULL -> new LambdaError(400, "CodeStorageExceededException", message);
+                case BUSY -> busy(message);
+                case UNAVAILABLE, OTHER -> service(message);
+                case OUTCOME_UNKNOWN -> outcomeUnknown(message);
+                case RESULT_LOST -> resultLost(message);
+            };
+        }
+        if (error instanceof UserError) {
+            return invalidParameter(message);
+        }
+        return error instanceof final LambdaError own ? own : null;
     }
 
     public static LambdaError invalidParameter(final String message) {

@@ -3,6 +3,7 @@ package io.berth.front.http;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.concurrent.TenantShares;
+import io.berth.front.invoke.Invocation;
 import io.berth.json.Json;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -13,9 +14,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Matcher;
@@ -63,7 +61,7 @@ public final class Request {
         this.peer = peer;
         this.gate = gate;
         final String ofSdk = header(SDK_INVOCATION_ID);
-        id = ofSdk != null && ID.matcher(ofSdk).matches() ? ofSdk : newId().toString();
+        id = ofSdk != null && ID.matcher(ofSdk).matches() ? ofSdk : Invocation.newId().toString();
         uri = URIS.build(head.uri().startsWith("/") ? head.uri() : withoutAuthority(head));
     }
 
@@ -75,13 +73,6 @@ public final class Request {
         }
         head.headers().set(HttpHeaderNames.HOST, target.group(1));
         return '/' + target.group(2);
-    }
-
-    /** Returns a random UUID. It need not be secret, and SecureRandom would lock on every call. */
-    public static UUID newId() {
-        final Random random = ThreadLocalRandom.current();
-        return new UUID(
-                random.nextLong() & ~0xF000L | 0x4000L, random.nextLong() >>> 2 | Long.MIN_VALUE);
     }
 
     void routeBy(final Routes routes) {

@@ -1,7 +1,8 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.BackgroundThread;
 import io.berth.concurrent.TenantShares;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.berth.errors.Failure;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class TenantPool {
                         IDLE_SECONDS,
                         TimeUnit.SECONDS,
                         new SynchronousQueue<>(),
-                        new DefaultThreadFactory(name, true));
+                        BackgroundThread.daemons(name));
     }
 
     /** Returns the tenant whose task this thread runs, or {@link TenantShares#NO_TENANT}. */
@@ -52,14 +53,18 @@ public final class TenantPool {
         return CURRENT.get();
     }
 
-    /** Returns a tenant's executor, which throws a 429 when its share of the queue is full. */
+    /**
+     * Returns a tenant's executor, which throws a {@link Failure} when its share of the queue is
+     * full.
+     */
     public Executor of(final String tenant) {
         return task -> add(tenant, task);
     }
 
     private synchronized void add(final String tenant, final Runnable task) {
         if (!waiting.of(tenant).tryTake(1)) {
-            throw LambdaError.busy(
+            throw new Failure(
+                    Failure.Kind.BUSY,
                     "too many requests of this tenant are waiting in this front end");
         }
         queues.computeIfAbsent(tenant, first -> new ArrayDeque<>()).add(task);

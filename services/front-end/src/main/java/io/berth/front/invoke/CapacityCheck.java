@@ -48,7 +48,7 @@ public final class CapacityCheck implements Invoker {
     private static boolean lacksMemory(final InvocationResult end) {
         return end != null
                 && end.end() == ClientEnd.NOT_RUN
-                && Outcomes.why(end) == EndReason.NO_CAPACITY
+                && Invocation.why(end) == EndReason.NO_CAPACITY
                 && end.limitCurrent() > end.limitAllowed();
     }
 

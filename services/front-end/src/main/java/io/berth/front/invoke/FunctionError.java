@@ -62,7 +62,7 @@ public record FunctionError(String type, byte[] json) {
 
     private static boolean isObject(final byte[] json) {
         try {
-            return InvokeInput.skim(json) == JsonToken.START_OBJECT;
+            return Json.skim(json) == JsonToken.START_OBJECT;
         } catch (final IOException ex) {
             return false;
         }

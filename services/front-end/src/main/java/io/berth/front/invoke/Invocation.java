@@ -1,19 +1,17 @@
 package io.berth.front.invoke;
 
+import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
+import io.berth.client.protocol.EndReason;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.Request;
-import io.berth.front.trace.CallTrace;
-import io.berth.wire.CallAttributes;
-import io.berth.wire.TraceHeader;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.util.AsciiString;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * A function call requested over HTTP.
+ * A call of a function.
  *
  * @param sdkInvocationId the {@code amz-sdk-invocation-id}, constant across retries, or null.
  * @param attempt the attempt number in {@code amz-sdk-request}, from 1, or 0 if unknown.
@@ -26,13 +24,8 @@ public record Invocation(
         InvokeOptions options,
         String sdkInvocationId,
         int attempt,
-        CallTrace trace,
+        Trace trace,
         BooleanSupplier hasCallerLeft) {
-    private static final Pattern ATTEMPT = Pattern.compile("\\battempt *= *(\\d{1,9})");
-
-    private static final AsciiString SDK_REQUEST = AsciiString.cached("amz-sdk-request");
-    private static final AsciiString PHP_INVOCATION_ID =
-            AsciiString.cached("aws-sdk-invocation-id");
 
     /** Creates a call that is not sampled. */
     public Invocation(
@@ -44,50 +37,6 @@ public record Invocation(
         this(function, payload, options, sdkInvocationId, attempt, null, () -> false);
     }
 
-    /** Creates a call that carries the request's ID, trace ID and SDK invocation ID. */
-    public static Invocation of(
-            final Request request,
-            final FunctionName function,
-            final byte[] payload,
-            final InvokeOptions options,
-            final CallTrace trace) {
-        final String traceId = request.headers().get(Request.TRACE_ID, "");
-        final String sdkId = request.header(Request.SDK_INVOCATION_ID);
-        final CallAttributes asked = options.attributes();
-        final CallAttributes attributes =
-                new CallAttributes(
-                        request.id(),
-                        function.arn(),
-                        traceId.length() > TraceHeader.MAX_LENGTH ? "" : traceId,
-                        asked.clientContext(),
-                        asked.wantsLogTail(),
-                        asked.identity());
-        return new Invocation(
-                function,
-                payload,
-                options.withAttributes(attributes),
-                sdkId == null ? request.header(PHP_INVOCATION_ID) : sdkId,
-                attemptOf(request),
-                trace,
-                request.hasPeerLeft());
-    }
-
-    /** Returns the attempt, or 0 if unknown. Some Ruby SDKs count from 0, so 1 may be a retry. */
-    private static int attemptOf(final Request request) {
-        final int attempt = attemptIn(request.header(SDK_REQUEST));
-        return attempt == 1
-                        && request.headers()
-                                .get(HttpHeaderNames.USER_AGENT, "")
-                                .contains("aws-sdk-ruby")
-                ? 0
-                : attempt;
-    }
-
-    private static int attemptIn(final String header) {
-        final Matcher attempt = header == null ? null : ATTEMPT.matcher(header);
-        return attempt != null && attempt.find() ? Integer.parseInt(attempt.group(1)) : 0;
-    }
-
     public Invocation withOptions(final InvokeOptions other) {
         return new Invocation(
                 function, payload, other, sdkInvocationId, attempt, trace, hasCallerLeft);
@@ -95,6 +44,26 @@ public record Invocation(
 
     /** Returns the name that cluster clients use: {@code tenant/NAME[:QUALIFIER]}. */
     public String target() {
-        return function.tenant() + '/' + function.inCell();
+        return function.tenant() + '/' + function.inCluster();
+    }
+
+    /** Returns a random UUID. It need not be secret, and SecureRandom would lock on every call. */
+    public static UUID newId() {
+        final Random random = ThreadLocalRandom.current();
+        return new UUID(
+                random.nextLong() & ~0xF000L | 0x4000L, random.nextLong() >>> 2 | Long.MIN_VALUE);
+    }
+
+    /** Returns why a call has not run: the cause of its wait, if it waited until its deadline. */
+    public static EndReason why(final InvocationResult result) {
+        return result.reason() == EndReason.DEADLINE && result.cause() != EndReason.NONE
+                ? result.cause()
+                : result.reason();
+    }
+
+    /** Observes a sampled call. */
+    public interface Trace {
+        /** Notes that the call goes to the cluster, and returns the receiver of its outcome. */
+        BiConsumer<InvocationResult, Throwable> onSend();
     }
 }

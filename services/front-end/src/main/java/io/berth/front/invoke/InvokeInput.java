@@ -2,8 +2,6 @@ package io.berth.front.invoke;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
@@ -79,7 +77,8 @@ public final class InvokeInput {
         }
         try {
             final byte[] json = Base64.getDecoder().decode(encoded);
-            if (encoded.length() <= MAX_CLIENT_CONTEXT && skim(json) == JsonToken.START_OBJECT) {
+            if (encoded.length() <= MAX_CLIENT_CONTEXT
+                    && Json.skim(json) == JsonToken.START_OBJECT) {
                 return UTF_8.newDecoder().decode(ByteBuffer.wrap(withoutMark(json))).toString();
             }
         } catch (final IOException | IllegalArgumentException ignored) {
@@ -95,7 +94,7 @@ public final class InvokeInput {
     static byte[] payload(final Request request) {
         final byte[] payload = withoutMark(request.body());
         try {
-            return skim(payload) == null ? new byte[0] : payload;
+            return Json.skim(payload) == null ? new byte[0] : payload;
         } catch (final IOException ex) {
             throw LambdaError.invalidContent(
                     NOT_JSON + inLambdasWords(ex.getMessage(), payload[0] & 0xFF));
@@ -125,16 +124,5 @@ public final class InvokeInput {
         return first == 0xEFBB && text[2] == (byte) 0xBF
                 ? Arrays.copyOfRange(text, 3, text.length)
                 : text;
-    }
-
-    /** Validates one JSON value and returns its first token, or null if the input is blank. */
-    public static JsonToken skim(final byte[] json) throws IOException {
-        try (JsonParser parser = Json.parser(json)) {
-            final JsonToken first = parser.nextToken();
-            if (parser.skipChildren().nextToken() != null) {
-                throw new JsonParseException(parser, "More than one value");
-            }
-            return first;
-        }
     }
 }

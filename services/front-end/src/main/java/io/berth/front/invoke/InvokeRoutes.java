@@ -8,6 +8,7 @@ import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Chunks;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
@@ -97,7 +98,7 @@ public final class InvokeRoutes {
     }
 
     private Invocation read(final Request request) {
-        final FunctionName function = FunctionName.of(request);
+        final FunctionName function = FunctionNames.of(request);
 
         final CallAttributes asked =
                 CallAttributes.NONE
@@ -111,7 +112,7 @@ public final class InvokeRoutes {
                         InvokeInput.isEvent(request)
                                 ? CallTrace.Trigger.EVENT
                                 : CallTrace.Trigger.INVOKE);
-        return Invocation.of(request, function, payload, options.withAttributes(asked), trace);
+        return HttpInvocation.of(request, function, payload, options.withAttributes(asked), trace);
     }
 
     private Response dryRun(final FunctionName function) {

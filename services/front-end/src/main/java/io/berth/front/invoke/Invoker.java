@@ -1,14 +1,19 @@
 package io.berth.front.invoke;
 
 import io.berth.client.BerthClient;
+import io.berth.client.ClusterHandle;
 import io.berth.client.InvocationResult;
+import io.berth.client.InvokeClientContext;
 import io.berth.client.ResultStream;
+import io.berth.client.protocol.ClientSettings;
+import io.berth.concurrent.Throttle;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * The interface through which a front end runs all functions. No method blocks. Futures are never
- * cancelled, so a call continues when its connection closes. If a future fails with a {@code
- * LambdaError}, that error becomes the response.
+ * Runs functions for a front end or an event store. No method blocks. Futures are never cancelled,
+ * so a call continues when its connection closes. An expected error is a {@code Failure}.
  */
 public interface Invoker {
     /** Invokes a function and buffers its whole result. */
@@ -31,5 +36,29 @@ public interface Invoker {
                         client.stream(call.target(), new CallPayload(call), call.options()));
             }
         };
+    }
+
+    /**
+     * Returns the settings of a client whose runs outlive it, so that a retry through another
+     * process can fetch the result. Each of its errors is logged once a minute.
+     */
+    static InvokeClientContext contextOf(
+            final ClusterHandle cluster, final boolean pipelining, final Consumer<String> log) {
+        final Throttle errors = new Throttle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+        final Consumer<ClientSettings.Draft> settings =
+                draft -> {
+                    draft.pipelining = pipelining;
+                    draft.slotsWanted = ClientSettings.MAX_SLOTS;
+                    draft.runsOutlive = true;
+                };
+        return cluster.invokeContext()
+                .settings(ClientSettings.defaults().with(settings))
+                .maxWorkerConnections(1_024)
+                .errorHandler(
+                        error -> {
+                            if (errors.admits(error.toString())) {
+                                log.accept("cluster client: " + error);
+                            }
+                        });
     }
 }

@@ -3,7 +3,7 @@ package io.berth.front.invoke;
 import io.berth.client.InvocationResult;
 import io.berth.concurrent.Throttle;
 import io.berth.control.AnyNode;
-import io.berth.front.http.LambdaError;
+import io.berth.errors.Failure;
 import io.berth.front.http.TenantPool;
 import io.berth.json.Json;
 import io.berth.logs.LogNote;
@@ -39,7 +39,7 @@ public final class LoggedNotes implements CallNotes {
                 new LogNote(
                         call.function().tenant(),
                         result == null || result.version() == 0
-                                ? call.function().inCell()
+                                ? call.function().inCluster()
                                 : call.function().name() + ':' + result.version(),
                         result == null ? 0 : result.workerId(),
                         result == null ? 0 : result.invocationId(),
@@ -52,7 +52,7 @@ public final class LoggedNotes implements CallNotes {
         }
         try {
             senders.of(note.tenant()).execute(() -> send(note));
-        } catch (final LambdaError ignored) {
+        } catch (final Failure ignored) {
             // Too many notes are waiting for the nodes; the front end's log has to do.
         }
     }

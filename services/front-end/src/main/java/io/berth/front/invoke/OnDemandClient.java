@@ -3,8 +3,8 @@ package io.berth.front.invoke;
 import io.berth.client.BerthClient;
 import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
-import io.berth.front.http.LambdaError;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Failure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -19,7 +19,7 @@ public final class OnDemandClient implements Invoker, AutoCloseable {
 
     /** Connects on a new thread, because connecting is too slow for an event loop. */
     private static final Executor OWN_THREAD =
-            task -> new DefaultThreadFactory("berth-front-connect", true).newThread(task).start();
+            task -> BackgroundThread.daemons("berth-connect").newThread(task).start();
 
     private final Supplier<BerthClient> connector;
     private CompletableFuture<BerthClient> client;
@@ -43,7 +43,8 @@ public final class OnDemandClient implements Invoker, AutoCloseable {
 
     private synchronized CompletableFuture<Invoker> acquire() {
         if (isClosed) {
-            throw LambdaError.service("The function has not run: its caller is stopping.");
+            throw new Failure(
+                    Failure.Kind.UNAVAILABLE, "The function has not run: its caller is stopping.");
         }
         if (client == null
                 || client.isCompletedExceptionally()
@@ -58,7 +59,8 @@ public final class OnDemandClient implements Invoker, AutoCloseable {
     private Invoker counted(final BerthClient connected, final Throwable failure) {
         if (failure != null) {
             release();
-            throw LambdaError.service(
+            throw new Failure(
+                    Failure.Kind.UNAVAILABLE,
                     "The function has not run: a client of the cluster could not be opened: "
                             + failure.getMessage());
         }

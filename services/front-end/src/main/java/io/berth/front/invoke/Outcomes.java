@@ -22,7 +22,7 @@ public final class Outcomes {
     }
 
     private static LambdaError notRun(final FunctionName function, final InvocationResult result) {
-        return switch (why(result)) {
+        return switch (Invocation.why(result)) {
             case START_FAILED -> null;
             case UNKNOWN_FUNCTION, UNKNOWN_TENANT, INVALID_ARGUMENT -> notFound(function);
             case NOT_ALLOWED ->
@@ -60,21 +60,15 @@ public final class Outcomes {
         };
     }
 
-    /** Returns why a call has not run: the cause of its wait, if it waited until its deadline. */
-    public static EndReason why(final InvocationResult result) {
-        return result.reason() == EndReason.DEADLINE && result.cause() != EndReason.NONE
-                ? result.cause()
-                : result.reason();
-    }
-
     static LambdaError notFound(final FunctionName function) {
-        return (function.isLatest() ? function.withQualifier(FunctionName.LATEST) : function)
-                .notFound();
+        return LambdaError.of(
+                (function.isLatest() ? function.withQualifier(FunctionName.LATEST) : function)
+                        .notFound());
     }
 
     private static LambdaError throttled(final String reason, final InvocationResult result) {
         final String hint =
-                switch (why(result)) {
+                switch (Invocation.why(result)) {
                     // A call that waited in the client for a booking never asked the leader, so the
                     // cause is unknown.
                     case DEADLINE ->

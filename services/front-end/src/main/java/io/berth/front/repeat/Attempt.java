@@ -3,7 +3,8 @@ package io.berth.front.repeat;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientEnd;
-import io.berth.front.http.LambdaError;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.front.invoke.Invocation;
 import io.berth.repeat.AttemptQuery;
 import io.berth.repeat.AttemptStatus;
@@ -55,7 +56,7 @@ final class Attempt<T> {
             final ResultForm<T> form,
             final long sinceFirstMs) {
         if (call.sdkInvocationId().length() > LONGEST_ID || call.attempt() > MAX_NUMBER) {
-            throw LambdaError.invalidParameter(
+            throw new UserError(
                     "amz-sdk-invocation-id may have at most "
                             + LONGEST_ID
                             + " characters, and a request at most "
@@ -66,7 +67,7 @@ final class Attempt<T> {
         this.call = call;
         this.form = form;
         this.sinceFirstMs = sinceFirstMs;
-        name = call.function().inCell() + '\n' + call.sdkInvocationId();
+        name = call.function().inCluster() + '\n' + call.sdkInvocationId();
         request = AttemptQuery.requestOf(call.function().tenant(), name);
         number = Math.max(1, call.attempt());
         roster = front.roster.get();
@@ -144,7 +145,8 @@ final class Attempt<T> {
         switch (sighting.kind()) {
             case ENDED -> answer.complete(form.replay(found.run(), sighting.workerId()));
             case RESULT_GONE ->
-                    throw LambdaError.resultLost(
+                    throw new Failure(
+                            Failure.Kind.RESULT_LOST,
                             "An earlier attempt at this request has run, and its result is no longer kept.");
             case BARRED -> throw barred();
             case ABSENT -> sendWith(sighting.roster());
@@ -170,7 +172,8 @@ final class Attempt<T> {
         } else if (isClear) {
             throw refused();
         } else {
-            throw LambdaError.outcomeUnknown(
+            throw new Failure(
+                    Failure.Kind.OUTCOME_UNKNOWN,
                     "An earlier attempt at this request may have run, and "
                             + (sighting.kind() == Kind.SILENT
                                     ? "a worker or the cluster does not respond."
@@ -178,13 +181,17 @@ final class Attempt<T> {
         }
     }
 
-    private LambdaError refused() {
+    private Failure refused() {
         front.refusals.add(request, number);
-        return LambdaError.service("The workers changed while the call waited. It has not run.");
+        return new Failure(
+                Failure.Kind.UNAVAILABLE,
+                "The workers changed while the call waited. It has not run.");
     }
 
-    private static LambdaError barred() {
-        return LambdaError.outcomeUnknown("A later attempt at this request has replaced this one.");
+    private static Failure barred() {
+        return new Failure(
+                Failure.Kind.OUTCOME_UNKNOWN,
+                "A later attempt at this request has replaced this one.");
     }
 
     private <V> void then(final CompletableFuture<V> step, final Consumer<V> next) {

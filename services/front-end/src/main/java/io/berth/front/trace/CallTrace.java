@@ -3,6 +3,7 @@ package io.berth.front.trace;
 import io.berth.client.InvocationResult;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Response;
+import io.berth.front.invoke.Invocation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.BiConsumer;
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
  * no payload, because it may wait for the collector. Times are on {@link System#nanoTime}.
  * Thread-safe.
  */
-public final class CallTrace {
+public final class CallTrace implements Invocation.Trace {
     /** How a function is called. */
     public enum Trigger {
         INVOKE,
@@ -71,6 +72,7 @@ public final class CallTrace {
     }
 
     /** Notes that the call goes to the cluster's client now. Returns what must be told its end. */
+    @Override
     public synchronized BiConsumer<InvocationResult, Throwable> onSend() {
         pending++;
         final long sentNs = System.nanoTime();

@@ -39,7 +39,7 @@ public record FunctionUrl(FunctionName function, String id) {
         return "/url/"
                 + URLEncoder.encode(function.tenant(), UTF_8).replace("+", "%20")
                 + '/'
-                + function.inCell()
+                + function.inCluster()
                 + '/'
                 + id;
     }

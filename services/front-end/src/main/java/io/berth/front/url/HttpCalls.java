@@ -2,6 +2,8 @@ package io.berth.front.url;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.LambdaError;
@@ -9,6 +11,7 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.TenantPool;
 import io.berth.front.invoke.CallNotes;
+import io.berth.front.invoke.HttpInvocation;
 import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.Invoker;
 import io.berth.front.invoke.Outcomes;
@@ -87,7 +90,7 @@ public final class HttpCalls {
         return new Invocation(
                 function,
                 event,
-                Invocation.of(request, function, event, options, trace).options(),
+                HttpInvocation.of(request, function, event, options, trace).options(),
                 null,
                 0,
                 trace,
@@ -165,7 +168,7 @@ public final class HttpCalls {
         }
         try {
             return CompletableFuture.supplyAsync(answer, forLarge.of(call.function().tenant()));
-        } catch (final LambdaError busy) {
+        } catch (final Failure busy) {
             throw LambdaError.resultLost("too many results are waiting in this front end.");
         }
     }
@@ -182,13 +185,14 @@ public final class HttpCalls {
                                         failure instanceof CompletionException
                                                 ? failure.getCause()
                                                 : failure;
-                                if (cause instanceof final LambdaError refusal) {
+                                final LambdaError refusal = LambdaError.of(cause);
+                                if (refusal != null) {
                                     return format.apply(refusal);
                                 }
                                 throw new CompletionException(cause);
                             });
-        } catch (final LambdaError refusal) {
-            return CompletableFuture.completedFuture(format.apply(refusal));
+        } catch (final LambdaError | Failure | UserError refusal) {
+            return CompletableFuture.completedFuture(format.apply(LambdaError.of(refusal)));
         }
     }
 

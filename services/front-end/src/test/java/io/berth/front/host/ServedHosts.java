@@ -168,7 +168,7 @@ final class ServedHosts implements Invoker, AutoCloseable {
         calls.add(call);
         final String result =
                 results.getOrDefault(
-                        call.function().inCell(),
+                        call.function().inCluster(),
                         "{'statusCode':200,'body':'" + call.target() + "'}");
         final boolean isMissing = call.function().name().equals("missing");
         final EndReason reason = result.startsWith("!") ? EndReason.FUNCTION_ERROR : EndReason.NONE;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.concurrent.TenantShares;
+import io.berth.errors.Failure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,7 +147,13 @@ class TenantIsolationTest implements Authenticator {
             routes.blocking("a").execute(blocked::acquireUninterruptibly);
         }
 
-        assertThrows(LambdaError.class, () -> routes.blocking("a").execute(() -> {}));
+        assertEquals(
+                429,
+                LambdaError.of(
+                                assertThrows(
+                                        Failure.class,
+                                        () -> routes.blocking("a").execute(() -> {})))
+                        .status());
         assertEquals(200, served.ask("POST /echo", "", B).status());
         assertEquals(200, served.ask("POST /own", "", A).status());
     }

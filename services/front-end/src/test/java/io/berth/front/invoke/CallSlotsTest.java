@@ -11,8 +11,8 @@ import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.EndReason;
+import io.berth.errors.Failure;
 import io.berth.front.cell.FunctionName;
-import io.berth.front.http.LambdaError;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ class CallSlotsTest {
                                     return clients.get(clients.size() - 1);
                                 })) {
             assertInstanceOf(
-                    LambdaError.class,
+                    Failure.class,
                     assertThrows(CompletionException.class, client.invoke(callOf("a"))::join)
                             .getCause());
             canConnect.set(true);

@@ -34,7 +34,7 @@ class ForeignJsonTest {
                     object.put(i + "n".repeat(48_000) + name, 1);
                 }
                 final byte[] json = Json.bytes(object);
-                assertEquals(JsonToken.START_OBJECT, InvokeInput.skim(json));
+                assertEquals(JsonToken.START_OBJECT, Json.skim(json));
                 assertEquals(
                         200,
                         UrlAnswer.whole(Integration.FUNCTION_URL, "", json, why -> {}).status());
@@ -50,7 +50,7 @@ class ForeignJsonTest {
 
         for (int i = 0; i < 2_000; i++) {
             final byte[] json = Json.bytes(Json.object().put(i + "n".repeat(10_000), 1));
-            assertEquals(JsonToken.START_OBJECT, InvokeInput.skim(json));
+            assertEquals(JsonToken.START_OBJECT, Json.skim(json));
         }
 
         assertTrue(liveHeap() - before < 10 << 20);

@@ -16,6 +16,7 @@ import io.berth.client.protocol.EndReason;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Caller;
+import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Routes;
@@ -117,9 +118,9 @@ class InvokeRoutesTest {
         "123456789012:function:f:7, f:7",
         "arn:aws:lambda:eu-west-1:123456789012:function:f, f"
     })
-    void shouldKnowEveryFormOfAName(final String name, final String inCell) throws IOException {
+    void shouldKnowEveryFormOfAName(final String name, final String inCluster) throws IOException {
         assertEquals("200 42", invoke(name, "{}").summary());
-        assertEquals("default/" + inCell, calls.get(0).target());
+        assertEquals("default/" + inCluster, calls.get(0).target());
     }
 
     @Test
@@ -127,7 +128,7 @@ class InvokeRoutesTest {
         final FunctionName function = new FunctionName("shop", "local", "f", "live");
         assertEquals(
                 function,
-                FunctionName.parse(new Caller("shop", "local", ""), function.arn(), "live"));
+                FunctionNames.parse(new Caller("shop", "local", ""), function.arn(), "live"));
     }
 
     @Test

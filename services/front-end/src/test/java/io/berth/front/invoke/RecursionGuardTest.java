@@ -43,7 +43,7 @@ class RecursionGuardTest implements Invoker {
     @Override
     public CompletableFuture<InvocationResult> invoke(final Invocation call) {
         final String given = call.options().attributes().traceId();
-        trace = given.isEmpty() ? TraceHeader.start(call.function().inCell()) : given;
+        trace = given.isEmpty() ? TraceHeader.start(call.function().inCluster()) : given;
         return CompletableFuture.completedFuture(null);
     }
 
