@@ -27,6 +27,7 @@
     <module>cluster-node</module>
     <module>libraries/function-api</module>
     <module>libraries/event-client</module>
+    <module>libraries/invoker</module>
     <module>libraries/http-routes</module>
     <module>libraries/templates</module>
     <module>services/worker</module>
@@ -101,6 +102,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>

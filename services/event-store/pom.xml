@@ -14,7 +14,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <!-- The leader calls functions as a front end does. -->
-    <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId></dependency>
     <dependency>
       <groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version>
       <classifier>${rocksdb.classifier}</classifier>

@@ -12,7 +12,7 @@ import io.berth.errors.Failure;
 import io.berth.events.NewEvent;
 import io.berth.events.Page;
 import io.berth.events.StoreLimits;
-import io.berth.front.invoke.Invocation;
+import io.berth.invoker.Invocation;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Harness;

@@ -1,6 +1,7 @@
 package io.berth.events.member;
 
 import io.berth.concurrent.BackgroundThread;
+import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.Throttle;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
@@ -9,7 +10,6 @@ import io.berth.control.FunctionCapacity;
 import io.berth.control.ProvisionedMemory;
 import io.berth.errors.Failure;
 import io.berth.events.Target;
-import io.berth.front.http.TenantPool;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

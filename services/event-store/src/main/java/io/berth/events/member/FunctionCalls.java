@@ -1,5 +1,6 @@
 package io.berth.events.member;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.BerthClient;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
@@ -10,13 +11,12 @@ import io.berth.errors.Failure;
 import io.berth.events.Target;
 import io.berth.events.state.Event;
 import io.berth.events.state.RunResult;
-import io.berth.front.cell.FunctionName;
-import io.berth.front.invoke.FunctionError;
-import io.berth.front.invoke.Invocation;
-import io.berth.front.invoke.Invoker;
-import io.berth.front.invoke.OnDemandClient;
-import io.berth.front.repeat.NodeAttemptLookup;
-import io.berth.front.repeat.OnceInvoker;
+import io.berth.invoker.CallError;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
+import io.berth.invoker.NodeAttemptLookup;
+import io.berth.invoker.OnDemandClient;
+import io.berth.invoker.OnceInvoker;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.Qualifier;
 import java.time.Duration;
@@ -129,8 +129,7 @@ final class FunctionCalls implements AutoCloseable {
             return new RunResult(RunResult.Kind.SUCCESS, version, result.payload());
         }
         if (result.end() == ClientEnd.RAN || Invocation.why(result) == EndReason.START_FAILED) {
-            return new RunResult(
-                    RunResult.Kind.ERROR, version, FunctionError.of(result, id).json());
+            return new RunResult(RunResult.Kind.ERROR, version, CallError.of(result, id).json());
         }
         return RunResult.of(
                 switch (Invocation.why(result)) {

@@ -1,5 +1,6 @@
 package io.berth.events.sources;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.QueueArn;
@@ -7,7 +8,6 @@ import io.berth.events.dispatch.Dispatcher;
 import io.berth.events.state.Event;
 import io.berth.events.state.QueueMessage;
 import io.berth.events.state.RunResult;
-import io.berth.front.http.TenantPool;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

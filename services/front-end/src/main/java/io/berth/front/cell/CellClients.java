@@ -1,16 +1,17 @@
 package io.berth.front.cell;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.BerthClient;
 import io.berth.client.ClusterHandle;
 import io.berth.code.CodeClient;
+import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.events.EventClient;
-import io.berth.front.http.TenantPool;
-import io.berth.front.invoke.Invoker;
+import io.berth.invoker.Invoker;
 import io.berth.wire.NameText;
 import java.time.Duration;
 import java.util.Map;

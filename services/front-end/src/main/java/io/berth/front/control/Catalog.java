@@ -1,5 +1,6 @@
 package io.berth.front.control;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminReply;
 import io.berth.client.AdminVersions;
@@ -9,7 +10,6 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.Handovers;
 import io.berth.front.cell.CellClients;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.CurrentRequest;
 import io.berth.front.http.LambdaError;
 import io.berth.schemas.protocol.RejectReason;

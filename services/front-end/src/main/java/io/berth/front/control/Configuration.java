@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
+import io.berth.aws.FunctionName;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
@@ -16,7 +17,6 @@ import io.berth.code.RuntimeChoice;
 import io.berth.code.SandboxOptions;
 import io.berth.code.WorkerLabels;
 import io.berth.control.Sha256;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 import io.berth.json.Json;
 import io.berth.schemas.protocol.SandboxKind;

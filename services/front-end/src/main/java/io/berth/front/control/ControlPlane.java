@@ -1,9 +1,9 @@
 package io.berth.front.control;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.AdminClient;
 import io.berth.client.TenantInfo;
 import io.berth.front.cell.CellClients;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.host.HostContent;
 import io.berth.front.host.Hosts;
 import io.berth.front.host.TenantHost;

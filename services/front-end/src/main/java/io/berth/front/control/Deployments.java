@@ -1,12 +1,12 @@
 package io.berth.front.control;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminReply;
 import io.berth.client.AdminVersions;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.Qualifier;

@@ -1,7 +1,7 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.FunctionName;
 import io.berth.front.http.Caller;
 import java.util.function.Consumer;
 

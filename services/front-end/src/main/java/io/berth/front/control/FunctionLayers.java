@@ -3,9 +3,9 @@ package io.berth.front.control;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
+import io.berth.aws.FunctionName;
 import io.berth.code.Layer;
 import io.berth.code.LayerName;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 import java.util.List;
 

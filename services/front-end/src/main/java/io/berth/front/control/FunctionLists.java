@@ -1,6 +1,7 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
@@ -9,7 +10,6 @@ import io.berth.client.TenantInfo;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;

@@ -1,10 +1,10 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
 import io.berth.client.AdminVersions;
 import io.berth.code.Archive;
 import io.berth.code.Manifest;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;

@@ -1,9 +1,9 @@
 package io.berth.front.control;
 
 import io.berth.aws.Arn;
+import io.berth.aws.FunctionName;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.gateway.GatewayErrors;
 import io.berth.front.gateway.ServedSite;
 import io.berth.front.host.HostContent;

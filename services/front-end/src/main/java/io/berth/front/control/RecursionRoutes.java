@@ -1,7 +1,7 @@
 package io.berth.front.control;
 
+import io.berth.aws.FunctionName;
 import io.berth.code.Manifest;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;

@@ -1,7 +1,7 @@
 package io.berth.front.events;
 
+import io.berth.aws.FunctionName;
 import io.berth.events.Target;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;

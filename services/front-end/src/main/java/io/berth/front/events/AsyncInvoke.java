@@ -1,14 +1,14 @@
 package io.berth.front.events;
 
+import io.berth.aws.FunctionName;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
-import io.berth.front.invoke.Invocation;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.RecursionGuard;
+import io.berth.invoker.Invocation;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

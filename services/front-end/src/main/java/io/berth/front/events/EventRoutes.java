@@ -1,9 +1,9 @@
 package io.berth.front.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
 import io.berth.events.EventClient;
 import io.berth.events.QueueArn;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.control.EventSettings;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;

@@ -1,6 +1,8 @@
 package io.berth.front.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
+import io.berth.concurrent.TenantPool;
 import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
@@ -9,7 +11,6 @@ import io.berth.events.Outcome;
 import io.berth.events.QueueArn;
 import io.berth.events.RetryPolicy;
 import io.berth.events.Target;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
 import io.berth.front.http.Caller;
@@ -18,7 +19,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import io.berth.json.Json;
 import java.util.List;
 import java.util.Objects;

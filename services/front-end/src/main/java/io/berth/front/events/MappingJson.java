@@ -2,12 +2,12 @@ package io.berth.front.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
+import io.berth.aws.FunctionName;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.QueueArn;
 import io.berth.events.Target;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.control.TagRoutes;
 import io.berth.front.http.Caller;

@@ -2,13 +2,14 @@ package io.berth.front.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.aws.FunctionName;
+import io.berth.concurrent.TenantPool;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.Outcome;
 import io.berth.events.SourceClient;
 import io.berth.events.Target;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
 import io.berth.front.http.Caller;
@@ -17,7 +18,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -2,6 +2,7 @@ package io.berth.front.events;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.concurrent.TenantPool;
 import io.berth.events.EventClient;
 import io.berth.events.Outcome;
 import io.berth.events.Page;
@@ -12,7 +13,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import io.berth.json.Json;
 import java.util.Map;
 import java.util.Objects;

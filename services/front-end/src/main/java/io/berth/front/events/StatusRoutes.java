@@ -2,6 +2,7 @@ package io.berth.front.events;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.concurrent.TenantPool;
 import io.berth.events.EventClient;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
@@ -11,7 +12,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import io.berth.json.Json;
 import java.time.Instant;
 import java.util.List;

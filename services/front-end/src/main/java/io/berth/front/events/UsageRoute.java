@@ -1,5 +1,6 @@
 package io.berth.front.events;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.events.UsageClient;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageGap;
@@ -7,7 +8,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

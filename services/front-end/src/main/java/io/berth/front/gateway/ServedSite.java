@@ -1,7 +1,7 @@
 package io.berth.front.gateway;
 
 import io.berth.aws.Arn;
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.FunctionName;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
 

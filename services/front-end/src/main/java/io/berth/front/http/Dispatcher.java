@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.Throttle;
 import io.netty.handler.codec.http.HttpRequest;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.berth.front.http;
 
 import io.berth.aws.Arn;
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.FunctionName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -3,7 +3,7 @@ package io.berth.front.http;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.concurrent.TenantShares;
-import io.berth.front.invoke.Invocation;
+import io.berth.invoker.Invocation;
 import io.berth.json.Json;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;

@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.TenantPool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.berth.front.invoke;
 
 import io.berth.client.InvocationResult;
+import io.berth.invoker.Invocation;
 
 /** Tells a function's owner what the front end did with a call. Never blocks or throws. */
 @FunctionalInterface

@@ -3,6 +3,9 @@ package io.berth.front.invoke;
 import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
 import io.berth.concurrent.TenantShares;
+import io.berth.invoker.CountingInvoker;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -5,6 +5,8 @@ import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.front.http.LambdaError;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 

@@ -1,9 +1,10 @@
 package io.berth.front.invoke;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.InvokeOptions;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Request;
 import io.berth.front.trace.CallTrace;
+import io.berth.invoker.Invocation;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.TraceHeader;
 import io.netty.handler.codec.http.HttpHeaderNames;

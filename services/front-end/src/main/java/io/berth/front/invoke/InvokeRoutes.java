@@ -3,10 +3,10 @@ package io.berth.front.invoke;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
 import io.berth.client.CallId;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
@@ -15,6 +15,9 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.trace.CallTrace;
 import io.berth.front.trace.Tracer;
+import io.berth.invoker.CallError;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import io.berth.json.Json;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.PayloadLimits;
@@ -144,7 +147,7 @@ public final class InvokeRoutes {
                         : Response.of(
                                         200,
                                         Response.JSON,
-                                        FunctionError.of(result, asked.requestId()).json())
+                                        CallError.of(result, asked.requestId()).json())
                                 .header("X-Amz-Function-Error", "Unhandled");
         if (asked.wantsLogTail()) {
             response.header("X-Amz-Log-Result", logOf(result));
@@ -181,7 +184,7 @@ public final class InvokeRoutes {
         if (lost != null) {
             completion.put("ErrorCode", lost.type()).put("ErrorDetails", lost.getMessage());
         } else if (!result.isOk()) {
-            final FunctionError error = FunctionError.of(result, asked.requestId());
+            final CallError error = CallError.of(result, asked.requestId());
             completion
                     .put("ErrorCode", error.type())
                     .put("ErrorDetails", new String(error.json(), UTF_8));

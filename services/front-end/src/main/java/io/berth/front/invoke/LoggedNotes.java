@@ -1,10 +1,11 @@
 package io.berth.front.invoke;
 
 import io.berth.client.InvocationResult;
+import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.Throttle;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
-import io.berth.front.http.TenantPool;
+import io.berth.invoker.Invocation;
 import io.berth.json.Json;
 import io.berth.logs.LogNote;
 import java.io.IOException;

@@ -1,9 +1,10 @@
 package io.berth.front.invoke;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.InvocationResult;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
+import io.berth.invoker.Invocation;
 
 /** Maps call outcomes to Lambda's errors. Only calls that certainly did not run get 429 or 5xx. */
 public final class Outcomes {

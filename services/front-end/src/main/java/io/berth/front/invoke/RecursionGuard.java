@@ -5,6 +5,8 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.front.http.LambdaError;
 import io.berth.front.invoke.RecursionPolicies.Policy;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import io.berth.metrics.Samples;
 import io.berth.wire.TraceHeader;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.berth.front.invoke;
 
-import io.berth.front.cell.FunctionName;
-import io.berth.front.http.TenantPool;
+import io.berth.aws.FunctionName;
+import io.berth.concurrent.TenantPool;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

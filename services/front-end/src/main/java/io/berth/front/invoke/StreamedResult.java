@@ -1,8 +1,8 @@
 package io.berth.front.invoke;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.InvocationFuture;
 import io.berth.client.ResultStream;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.LambdaError;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,8 @@ package io.berth.front.invoke;
 import io.berth.client.ResultStream;
 import io.berth.concurrent.TenantShares;
 import io.berth.front.http.LambdaError;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
 

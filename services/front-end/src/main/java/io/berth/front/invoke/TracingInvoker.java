@@ -2,6 +2,8 @@ package io.berth.front.invoke;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 

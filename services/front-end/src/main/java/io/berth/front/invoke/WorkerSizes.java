@@ -1,10 +1,10 @@
 package io.berth.front.invoke;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.TenantShares;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
-import io.berth.front.http.TenantPool;
 import io.berth.json.Json;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

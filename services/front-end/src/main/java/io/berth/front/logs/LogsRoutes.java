@@ -1,11 +1,11 @@
 package io.berth.front.logs;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.concurrent.TenantPool;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import io.berth.json.Json;
 import io.berth.logs.LogScan;
 import io.berth.logs.LogSlice;

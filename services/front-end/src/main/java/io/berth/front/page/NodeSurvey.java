@@ -1,10 +1,10 @@
 package io.berth.front.page;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.NodeHealth;
-import io.berth.front.http.TenantPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.berth.front.page;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
@@ -10,7 +11,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import io.berth.json.Json;
 import io.berth.logs.LogPage;
 import io.berth.logs.LogQuery;

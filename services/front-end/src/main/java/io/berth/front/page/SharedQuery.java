@@ -1,11 +1,11 @@
 package io.berth.front.page;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.control.ControlException;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.http.TenantPool;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
 import java.util.Map;

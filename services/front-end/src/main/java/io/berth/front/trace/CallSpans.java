@@ -1,9 +1,9 @@
 package io.berth.front.trace;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.CallId;
 import io.berth.client.ExplainedCall;
 import io.berth.client.explain.CallStory;
-import io.berth.front.cell.FunctionName;
 import io.berth.wire.Qualifier;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;

@@ -1,9 +1,9 @@
 package io.berth.front.trace;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.InvocationResult;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Response;
-import io.berth.front.invoke.Invocation;
+import io.berth.invoker.Invocation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.BiConsumer;

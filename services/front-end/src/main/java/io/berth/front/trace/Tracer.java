@@ -1,6 +1,6 @@
 package io.berth.front.trace;
 
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.FunctionName;
 import io.berth.front.http.Request;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;

@@ -3,7 +3,7 @@ package io.berth.front.url;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.FunctionName;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.wire.NameText;

@@ -1,8 +1,8 @@
 package io.berth.front.url;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.TenantShares;
 import io.berth.front.http.LambdaError;
-import io.berth.front.http.TenantPool;
 import io.berth.routes.SiteCatalog;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.berth.front.url;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.FunctionName;
 import java.security.MessageDigest;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -2,11 +2,11 @@ package io.berth.front.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.FunctionVersions;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.invoke.RecursionPolicies.Policy;
 import io.berth.json.Json;
 import io.berth.wire.Qualifier;

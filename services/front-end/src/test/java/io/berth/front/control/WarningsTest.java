@@ -3,8 +3,8 @@ package io.berth.front.control;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
 import io.berth.client.FunctionSettings;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Response;
 import io.berth.json.Json;
 import java.io.IOException;

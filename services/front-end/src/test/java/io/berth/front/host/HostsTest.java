@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.aws.FunctionName;
 import io.berth.concurrent.TenantShares;
 import io.berth.front.access.LoopbackAuthenticator;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.TenantShares;
 import io.berth.errors.Failure;
 import java.io.IOException;

@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.BerthClient;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.EndReason;
 import io.berth.errors.Failure;
-import io.berth.front.cell.FunctionName;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
+import io.berth.invoker.OnDemandClient;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -14,6 +14,8 @@ import io.berth.front.http.Peer;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
 import io.berth.front.trace.Tracer;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import io.berth.schemas.protocol.PlacementKind;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

@@ -3,12 +3,14 @@ package io.berth.front.invoke;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
-import io.berth.front.cell.FunctionName;
 import io.berth.front.http.LambdaError;
 import io.berth.front.invoke.RecursionPolicies.Policy;
+import io.berth.invoker.Invocation;
+import io.berth.invoker.Invoker;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.TraceHeader;
 import java.util.List;

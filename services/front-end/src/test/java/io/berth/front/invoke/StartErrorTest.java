@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.client.InvocationResult;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.invoker.CallError;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.wire.ResultAttributes;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,6 @@ class StartErrorTest {
 
         assertEquals(
                 "{\"errorType\":\"%s\",\"errorMessage\":\"%s\"}".formatted(type, message),
-                new String(FunctionError.of(result, "r").json(), UTF_8));
+                new String(CallError.of(result, "r").json(), UTF_8));
     }
 }

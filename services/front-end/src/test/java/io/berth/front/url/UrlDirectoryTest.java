@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.front.cell.FunctionName;
+import io.berth.aws.FunctionName;
 import io.berth.front.http.LambdaError;
 import java.net.URL;
 import java.util.ArrayDeque;

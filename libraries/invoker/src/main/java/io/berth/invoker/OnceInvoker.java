@@ -1,9 +1,7 @@
-package io.berth.front.repeat;
+package io.berth.invoker;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
-import io.berth.front.invoke.Invocation;
-import io.berth.front.invoke.Invoker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.NanoClock;

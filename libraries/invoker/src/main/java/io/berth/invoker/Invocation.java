@@ -1,9 +1,9 @@
-package io.berth.front.invoke;
+package io.berth.invoker;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.cell.FunctionName;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,11 +1,10 @@
-package io.berth.front.repeat;
+package io.berth.invoker;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.front.invoke.Invocation;
 import io.berth.repeat.AttemptQuery;
 import io.berth.repeat.AttemptStatus;
 import io.berth.repeat.AttemptStatus.Kind;

@@ -1,4 +1,4 @@
-package io.berth.front.invoke;
+package io.berth.invoker;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
@@ -6,11 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /** Runs a callback once when each call completes or fails; for a stream, when its run ends. */
-final class CountingInvoker implements Invoker {
+public final class CountingInvoker implements Invoker {
     private final Invoker target;
     private final BiConsumer<Object, Throwable> onEnd;
 
-    CountingInvoker(final Invoker target, final Runnable onEnd) {
+    public CountingInvoker(final Invoker target, final Runnable onEnd) {
         this.target = target;
         this.onEnd = (result, failure) -> onEnd.run();
     }

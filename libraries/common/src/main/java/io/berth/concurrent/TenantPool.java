@@ -1,7 +1,5 @@
-package io.berth.front.http;
+package io.berth.concurrent;
 
-import io.berth.concurrent.BackgroundThread;
-import io.berth.concurrent.TenantShares;
 import io.berth.errors.Failure;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -17,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * the threads and of the queue. Idle threads exit. Thread-safe.
  */
 public final class TenantPool {
-    static final int MAX_WAITING = 1_024;
+    public static final int MAX_WAITING = 1_024;
 
     private static final long IDLE_SECONDS = 10;
     private static final ThreadLocal<String> CURRENT =

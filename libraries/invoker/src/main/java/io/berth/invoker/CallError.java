@@ -1,4 +1,4 @@
-package io.berth.front.invoke;
+package io.berth.invoker;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.berth.client.InvocationResult;
@@ -9,15 +9,15 @@ import java.io.IOException;
 import java.util.Locale;
 
 /** A function's failure: its {@code errorType}, and the error JSON in Lambda's format. */
-public record FunctionError(String type, byte[] json) {
+public record CallError(String type, byte[] json) {
     private static final String UNKNOWN_TYPE = "Function.Error";
 
     /** Keeps an error object posted by the runtime unchanged, and builds one for other failures. */
-    public static FunctionError of(final InvocationResult result, final String requestId) {
+    public static CallError of(final InvocationResult result, final String requestId) {
         final String named = result.attributes().errorType();
         final String type = named.isEmpty() ? typeOf(result.reason()) : named;
         if (isObject(result.payload())) {
-            return new FunctionError(type, result.payload());
+            return new CallError(type, result.payload());
         }
         final StartProblemText start = StartProblemText.parse(result.startProblem()).orElse(null);
         if (start != null) {
@@ -29,8 +29,8 @@ public record FunctionError(String type, byte[] json) {
         return of(type, message(result, requestId));
     }
 
-    private static FunctionError of(final String type, final String message) {
-        return new FunctionError(
+    private static CallError of(final String type, final String message) {
+        return new CallError(
                 type,
                 Json.bytes(Json.object().put("errorType", type).put("errorMessage", message)));
     }

@@ -1,8 +1,8 @@
-package io.berth.front.repeat;
+package io.berth.invoker;
 
+import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
-import io.berth.front.http.TenantPool;
 import io.berth.repeat.AttemptQuery;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package io.berth.front.invoke;
+package io.berth.invoker;
 
 import io.berth.client.BerthClient;
 import io.berth.client.InvocationResult;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 public final class OnDemandClient implements Invoker, AutoCloseable {
     /** The number of consecutive idle {@link #closeIfIdle} calls after which the client closes. */
-    static final int IDLE_CHECKS = 60;
+    public static final int IDLE_CHECKS = 60;
 
     /** Connects on a new thread, because connecting is too slow for an event loop. */
     private static final Executor OWN_THREAD =

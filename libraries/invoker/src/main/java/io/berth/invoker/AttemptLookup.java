@@ -1,4 +1,4 @@
-package io.berth.front.repeat;
+package io.berth.invoker;
 
 import io.berth.repeat.AttemptStatus;
 import io.berth.repeat.PastRun;

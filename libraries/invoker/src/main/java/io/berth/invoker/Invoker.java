@@ -1,4 +1,4 @@
-package io.berth.front.invoke;
+package io.berth.invoker;
 
 import io.berth.client.BerthClient;
 import io.berth.client.ClusterHandle;

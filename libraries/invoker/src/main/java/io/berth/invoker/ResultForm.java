@@ -1,11 +1,9 @@
-package io.berth.front.repeat;
+package io.berth.invoker;
 
 import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.invoke.Invocation;
-import io.berth.front.invoke.Invoker;
 import io.berth.repeat.PastRun;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.PlacementKind;

@@ -1,4 +1,4 @@
-package io.berth.front.repeat;
+package io.berth.invoker;
 
 /**
  * A thread-safe cache of requests for which no attempt has run. Most retries follow a throttled

@@ -1,8 +1,6 @@
-package io.berth.front.cell;
+package io.berth.aws;
 
-import io.berth.aws.Arn;
 import io.berth.errors.Failure;
-import io.berth.wire.Qualifier;
 
 /**
  * A function, version or alias, with the region that its ARN shows.
@@ -10,7 +8,7 @@ import io.berth.wire.Qualifier;
  * @param qualifier a version, an alias or {@code $LATEST}, or null if none was given.
  */
 public record FunctionName(String tenant, String region, String name, String qualifier) {
-    public static final String LATEST = Qualifier.LATEST;
+    public static final String LATEST = "$LATEST";
 
     public FunctionName(final String tenant, final String name) {
         this(tenant, Arn.DEFAULT_REGION, name, null);
