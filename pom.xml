@@ -29,6 +29,7 @@
     <module>libraries/event-client</module>
     <module>libraries/invoker</module>
     <module>libraries/http-routes</module>
+    <module>libraries/catalog</module>
     <module>libraries/templates</module>
     <module>services/worker</module>
     <module>services/front-end</module>
@@ -102,6 +103,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>

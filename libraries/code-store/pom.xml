@@ -12,8 +12,6 @@
 
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
-    <!-- For Deployment alone, whose users are clients; nodes do without. -->
-    <dependency><groupId>io.berth</groupId><artifactId>client</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
   </dependencies>

@@ -11,7 +11,7 @@
   <artifactId>http-routes</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- The token patterns of authorizers come from tenants, so matching must take linear time. -->
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>

@@ -16,5 +16,6 @@
     <!-- Templates: its parser gives tags, aliases and line numbers, and creates no objects. -->
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.2</version></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron.version}</version></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
   </dependencies>
 </project>

@@ -39,6 +39,7 @@
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId></dependency>
   </dependencies>
 
   <build>

@@ -66,7 +66,7 @@ public record LayerName(String region, String name, Long version) {
         return name.equals(layer.name()) && (version == null || version == layer.version());
     }
 
-    static void check(final String name) {
+    public static void check(final String name) {
         if (name == null || !NAME.matcher(name).matches()) {
             throw new BadCode(
                     "a layer's name is 1 to 140 letters, digits, '-' and '_', not '" + name + "'");

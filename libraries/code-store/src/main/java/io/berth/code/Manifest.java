@@ -187,7 +187,7 @@ public record Manifest(
     }
 
     /** Returns the digests in all fields named {@code archive}, at any depth of a JSON document. */
-    static Set<String> archivesAnywhereIn(final byte[] document) {
+    public static Set<String> archivesAnywhereIn(final byte[] document) {
         final Set<String> archives = new LinkedHashSet<>();
         try (JsonParser json = JSON.createParser(new String(document, StandardCharsets.UTF_8))) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {

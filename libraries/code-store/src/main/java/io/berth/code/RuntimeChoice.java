@@ -73,7 +73,7 @@ public final class RuntimeChoice {
      * @param ownLabels the function's labels. Those of an earlier choice are ignored.
      * @param workers the labels of each worker. Without any, only the essential labels are chosen.
      */
-    static RuntimeChoice among(
+    public static RuntimeChoice among(
             final String ownLabels, final Manifest manifest, final List<String> workers) {
         return new RuntimeChoice(ownLabels, manifest, workers);
     }
@@ -212,7 +212,7 @@ public final class RuntimeChoice {
         return Stream.concat(own.stream(), labels.stream()).toList();
     }
 
-    static Stream<String> split(final String labels) {
+    public static Stream<String> split(final String labels) {
         return Stream.of(labels.split(",")).filter(label -> !label.isEmpty());
     }
 }

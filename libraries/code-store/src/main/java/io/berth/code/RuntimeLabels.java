@@ -27,7 +27,7 @@ public final class RuntimeLabels {
     }
 
     /** Returns whether Berth sets this label, as opposed to the operator. */
-    static boolean isAutomatic(final String label) {
+    public static boolean isAutomatic(final String label) {
         return label.equals(LEVEL)
                 || label.startsWith(LabelText.PREFERRED)
                 || Stream.of(FunctionRuntime.values())

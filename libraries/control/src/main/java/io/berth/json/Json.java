@@ -78,4 +78,15 @@ public final class Json {
             return first;
         }
     }
+
+    /** Parses a JSON object. Anything else counts as empty, since tenants can store any bytes. */
+    public static ObjectNode objectOf(final byte[] json) {
+        try {
+            return tree(json, StreamReadConstraints.defaults()) instanceof final ObjectNode object
+                    ? object
+                    : object();
+        } catch (final IOException ex) {
+            return object();
+        }
+    }
 }

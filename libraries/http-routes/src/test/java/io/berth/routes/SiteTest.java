@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.TenantDocuments;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ class SiteTest {
     }
 
     private static Site parse(final String json) throws IOException {
-        return SiteJson.parse(TenantDocuments.objectOf(json.getBytes(UTF_8)));
+        return SiteJson.parse(Json.objectOf(json.getBytes(UTF_8)));
     }
 
     @ParameterizedTest

@@ -1,8 +1,8 @@
 package io.berth.ops.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.code.TenantDocuments;
-import io.berth.code.TenantStorage;
+import io.berth.catalog.TenantDocuments;
+import io.berth.catalog.TenantStorage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.berth.ops.apps;
 
+import io.berth.catalog.LayerCatalog;
+import io.berth.catalog.SiteCatalog;
+import io.berth.catalog.TenantStorage;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.CodeClient;
-import io.berth.code.LayerCatalog;
 import io.berth.code.Manifest;
-import io.berth.code.TenantStorage;
 import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.front.control.StoredNotes;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.ConnectOptions;
-import io.berth.routes.SiteCatalog;
 import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
 import java.util.HashSet;

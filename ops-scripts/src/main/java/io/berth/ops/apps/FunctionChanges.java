@@ -1,20 +1,20 @@
 package io.berth.ops.apps;
 
+import io.berth.catalog.DeclaredOptions;
+import io.berth.catalog.Deployment;
+import io.berth.catalog.WorkerLabels;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeChoice;
-import io.berth.code.WorkerLabels;
 import io.berth.concurrent.Await;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
 import io.berth.events.Page;
 import io.berth.events.QueueInfo;
-import io.berth.front.control.DeclaredOptions;
 import io.berth.front.control.StoredNotes;
 import io.berth.ops.command.DurationConverter;
 import io.berth.ops.events.ConfigCleanup;

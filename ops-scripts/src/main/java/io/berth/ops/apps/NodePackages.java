@@ -1,6 +1,6 @@
 package io.berth.ops.apps;
 
-import io.berth.code.TenantDocuments;
+import io.berth.catalog.TenantDocuments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

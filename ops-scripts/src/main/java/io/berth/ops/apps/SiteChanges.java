@@ -1,10 +1,10 @@
 package io.berth.ops.apps;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Overlaps;
 import io.berth.routes.Site;
-import io.berth.routes.SiteCatalog;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.berth.ops.apps;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.concurrent.Await;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.ops.command.Cleanup;
-import io.berth.routes.SiteCatalog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

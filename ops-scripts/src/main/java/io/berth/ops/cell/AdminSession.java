@@ -1,5 +1,6 @@
 package io.berth.ops.cell;
 
+import io.berth.catalog.TenantStorage;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.AdminKeys;
@@ -25,7 +26,6 @@ import io.berth.client.TenantInfo;
 import io.berth.client.TenantQuotas;
 import io.berth.client.WorkerInfo;
 import io.berth.code.CodeClient;
-import io.berth.code.TenantStorage;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.schemas.protocol.BookingMode;

@@ -1,9 +1,9 @@
 package io.berth.ops.code;
 
+import io.berth.catalog.LayerCatalog;
 import io.berth.code.BadCode;
 import io.berth.code.CodeClient;
 import io.berth.code.Layer;
-import io.berth.code.LayerCatalog;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;

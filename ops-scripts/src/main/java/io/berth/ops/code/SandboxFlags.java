@@ -1,8 +1,8 @@
 package io.berth.ops.code;
 
+import io.berth.catalog.DeclaredOptions;
 import io.berth.code.LogSettings;
 import io.berth.errors.UserError;
-import io.berth.front.control.DeclaredOptions;
 import io.berth.ops.command.MegabytesConverter;
 import java.util.List;
 import java.util.Locale;

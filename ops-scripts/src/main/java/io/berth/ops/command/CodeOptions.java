@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.DeclaredOptions;
 import io.berth.code.FunctionRuntime;
-import io.berth.front.control.DeclaredOptions;
 import io.berth.ops.code.EnvFile;
 import io.berth.ops.code.SandboxFlags;
 import java.nio.file.Files;

@@ -1,17 +1,17 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.DeclaredOptions;
+import io.berth.catalog.Deployment;
+import io.berth.catalog.WorkerLabels;
 import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
-import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeChoice;
-import io.berth.code.WorkerLabels;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.front.control.DeclaredOptions;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.code.ClusterLayers;

@@ -1,10 +1,10 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.Deployment;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.Deployment;
 import io.berth.code.Manifest;
 import io.berth.errors.Failure;
 import io.berth.ops.Output;

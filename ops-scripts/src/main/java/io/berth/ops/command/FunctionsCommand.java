@@ -1,5 +1,7 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.DeclaredOptions;
+import io.berth.catalog.SiteCatalog;
 import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
@@ -11,7 +13,6 @@ import io.berth.control.activity.Activity;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.front.control.DeclaredOptions;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
@@ -19,7 +20,6 @@ import io.berth.ops.events.ConfigCleanup;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.ops.routes.DanglingRoutes;
-import io.berth.routes.SiteCatalog;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;

@@ -1,9 +1,9 @@
 package io.berth.ops.layers;
 
+import io.berth.catalog.LayerVersion;
+import io.berth.catalog.LayerVersion.Details;
 import io.berth.code.BadCode;
 import io.berth.code.Layer;
-import io.berth.code.LayerVersion;
-import io.berth.code.LayerVersion.Details;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.Subcommands;

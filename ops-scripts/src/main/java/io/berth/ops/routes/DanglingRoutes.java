@@ -1,10 +1,10 @@
 package io.berth.ops.routes;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.ops.Output;
 import io.berth.routes.Site;
-import io.berth.routes.SiteCatalog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.berth.ops.routes;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.front.control.StoredUrl;
@@ -13,7 +14,6 @@ import io.berth.ops.command.ReportingCommand;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
-import io.berth.routes.SiteCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.berth.ops.routes;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
@@ -9,7 +10,6 @@ import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Overlaps;
 import io.berth.routes.Site;
-import io.berth.routes.SiteCatalog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.berth.ops.routes;
 
+import io.berth.catalog.TenantStorage;
 import io.berth.code.Archive;
-import io.berth.code.TenantStorage;
 import io.berth.control.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;

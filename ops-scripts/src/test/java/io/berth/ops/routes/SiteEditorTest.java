@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.Output;
@@ -15,7 +16,6 @@ import io.berth.routes.HttpRoute;
 import io.berth.routes.IdentitySource;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
-import io.berth.routes.SiteCatalog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.berth.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.code.TenantDocuments;
+import io.berth.catalog.TenantDocuments;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;

@@ -1,9 +1,9 @@
 package io.berth.proof.front;
 
+import io.berth.catalog.Deployment;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.CodeClient;
-import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.code.SourceTree;

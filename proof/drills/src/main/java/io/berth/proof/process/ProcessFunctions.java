@@ -2,10 +2,10 @@ package io.berth.proof.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.catalog.Deployment;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.CodeClient;
-import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.code.SourceTree;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
 import io.berth.code.CodeClient;
@@ -29,7 +30,6 @@ import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
-import io.berth.routes.SiteCatalog;
 import io.berth.system.Installed;
 import io.berth.wire.Identity;
 import io.berth.worker.function.FunctionHandler;

@@ -1,21 +1,22 @@
 package io.berth.front.control;
 
-import static io.berth.front.control.DeclaredOptions.RUNTIME;
+import static io.berth.catalog.DeclaredOptions.RUNTIME;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.DeclaredOptions;
+import io.berth.catalog.Deployment;
+import io.berth.catalog.WorkerLabels;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
-import io.berth.code.Deployment;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeChoice;
 import io.berth.code.SandboxOptions;
-import io.berth.code.WorkerLabels;
 import io.berth.control.Sha256;
 import io.berth.front.http.LambdaError;
 import io.berth.json.Json;

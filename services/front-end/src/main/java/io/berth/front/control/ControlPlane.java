@@ -1,6 +1,7 @@
 package io.berth.front.control;
 
 import io.berth.aws.FunctionName;
+import io.berth.catalog.SiteCatalog;
 import io.berth.client.AdminClient;
 import io.berth.client.TenantInfo;
 import io.berth.front.cell.CellClients;
@@ -15,7 +16,6 @@ import io.berth.front.http.Routes;
 import io.berth.front.invoke.RecursionPolicies;
 import io.berth.front.url.Lookups;
 import io.berth.front.url.UrlDirectory;
-import io.berth.routes.SiteCatalog;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

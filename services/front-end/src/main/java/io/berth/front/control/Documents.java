@@ -1,6 +1,5 @@
 package io.berth.front.control;
 
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
@@ -64,19 +63,7 @@ final class Documents {
     private ObjectNode notesOf(final FunctionVersions function) throws IOException {
         return function.document().isEmpty()
                 ? Json.object()
-                : objectOf(get(function.tenant(), function.document()));
-    }
-
-    /** Parses a JSON object. Anything else counts as empty, since tenants can store any bytes. */
-    static ObjectNode objectOf(final byte[] json) {
-        try {
-            return Json.tree(json, StreamReadConstraints.defaults())
-                            instanceof final ObjectNode object
-                    ? object
-                    : Json.object();
-        } catch (final IOException ex) {
-            return Json.object();
-        }
+                : Json.objectOf(get(function.tenant(), function.document()));
     }
 
     /** Stores the notes and returns their digest, or an empty string if the notes are empty. */

@@ -2,6 +2,7 @@ package io.berth.front.control;
 
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.front.gateway.GatewayErrors;
@@ -11,7 +12,6 @@ import io.berth.front.host.TenantHost;
 import io.berth.front.http.LambdaError;
 import io.berth.routes.HostNames;
 import io.berth.routes.Site;
-import io.berth.routes.SiteCatalog;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.code.LayerCatalog;
+import io.berth.catalog.LayerCatalog;
+import io.berth.catalog.LayerVersion;
 import io.berth.code.LayerName;
-import io.berth.code.LayerVersion;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;

@@ -1,11 +1,11 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.LayerVersion;
+import io.berth.catalog.LayerVersion.Details;
 import io.berth.code.Archive;
 import io.berth.code.Layer;
 import io.berth.code.LayerName;
-import io.berth.code.LayerVersion;
-import io.berth.code.LayerVersion.Details;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;

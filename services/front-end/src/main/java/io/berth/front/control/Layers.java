@@ -1,10 +1,10 @@
 package io.berth.front.control;
 
+import io.berth.catalog.LayerCatalog;
+import io.berth.catalog.TenantStorage;
 import io.berth.client.AdminClient;
 import io.berth.code.BadCode;
-import io.berth.code.LayerCatalog;
 import io.berth.code.LayerName;
-import io.berth.code.TenantStorage;
 import io.berth.front.cell.CellClients;
 import io.berth.front.http.CurrentRequest;
 import io.berth.front.http.LambdaError;

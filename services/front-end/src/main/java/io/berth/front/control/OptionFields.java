@@ -1,11 +1,12 @@
 package io.berth.front.control;
 
-import static io.berth.front.control.DeclaredOptions.APPLICATION_LEVEL;
-import static io.berth.front.control.DeclaredOptions.ARCHITECTURES;
-import static io.berth.front.control.DeclaredOptions.LOGGING;
-import static io.berth.front.control.DeclaredOptions.STORAGE;
-import static io.berth.front.control.DeclaredOptions.SYSTEM_LEVEL;
+import static io.berth.catalog.DeclaredOptions.APPLICATION_LEVEL;
+import static io.berth.catalog.DeclaredOptions.ARCHITECTURES;
+import static io.berth.catalog.DeclaredOptions.LOGGING;
+import static io.berth.catalog.DeclaredOptions.STORAGE;
+import static io.berth.catalog.DeclaredOptions.SYSTEM_LEVEL;
 
+import io.berth.catalog.DeclaredOptions;
 import io.berth.code.LogSettings;
 import io.berth.code.SandboxOptions;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.DeclaredOptions;
 import io.berth.client.FunctionVersions;
 import io.berth.code.CodeClient;
 import io.berth.code.Manifest;

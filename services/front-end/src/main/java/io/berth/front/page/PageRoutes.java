@@ -1,5 +1,6 @@
 package io.berth.front.page;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
@@ -14,7 +15,6 @@ import io.berth.front.http.Routes;
 import io.berth.json.Json;
 import io.berth.logs.LogPage;
 import io.berth.logs.LogQuery;
-import io.berth.routes.SiteCatalog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.berth.front.url;
 
+import io.berth.catalog.SiteCatalog;
 import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.TenantShares;
 import io.berth.front.http.LambdaError;
-import io.berth.routes.SiteCatalog;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.berth.front.control;
+package io.berth.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.berth.code;
+package io.berth.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,11 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.code.LayerVersion.Details;
+import io.berth.catalog.LayerVersion.Details;
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.code.Layer;
+import io.berth.code.Manifest;
+import io.berth.code.SourceTree;
 import io.berth.control.ControlException;
 import io.berth.control.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -84,7 +90,10 @@ class LayerCatalogTest {
 
     @BeforeEach
     void pack(@TempDir final Path dir) throws IOException {
-        archive = Archive.of(Zips.of(dir, "python/a.py", "python/b.py"));
+        final Path python = Files.createDirectories(dir.resolve("layer/python"));
+        Files.writeString(python.resolve("a.py"), "x");
+        Files.writeString(python.resolve("b.py"), "x");
+        archive = new SourceTree(python.getParent()).pack(dir.resolve("layer.zip"));
     }
 
     private long publish(final String name) throws IOException {

@@ -1,13 +1,13 @@
-package io.berth.routes;
+package io.berth.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.Manifest;
-import io.berth.code.TenantDocuments;
-import io.berth.code.TenantStorage;
 import io.berth.control.Sha256;
+import io.berth.routes.Site;
+import io.berth.routes.SiteJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

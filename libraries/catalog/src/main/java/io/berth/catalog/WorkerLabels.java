@@ -1,7 +1,10 @@
-package io.berth.code;
+package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.client.FunctionSettings;
+import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
+import io.berth.code.SandboxOptions;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;

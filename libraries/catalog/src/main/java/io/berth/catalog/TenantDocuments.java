@@ -1,9 +1,10 @@
-package io.berth.code;
+package io.berth.catalog;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.Manifest;
 import io.berth.control.ControlException;
 import java.io.CharConversionException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.berth.code;
+package io.berth.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

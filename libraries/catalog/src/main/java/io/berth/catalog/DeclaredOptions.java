@@ -1,4 +1,4 @@
-package io.berth.front.control;
+package io.berth.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -34,13 +34,13 @@ public final class DeclaredOptions {
     /** The values of {@code SystemLogLevel}. */
     public static final List<String> SYSTEM_LEVELS = List.of("DEBUG", "INFO", "WARN");
 
-    static final String ATTRIBUTE = "lambda";
-    static final String RUNTIME = "Runtime";
-    static final String ARCHITECTURES = "Architectures";
-    static final String STORAGE = "EphemeralStorage";
-    static final String LOGGING = "LoggingConfig";
-    static final String APPLICATION_LEVEL = "ApplicationLogLevel";
-    static final String SYSTEM_LEVEL = "SystemLogLevel";
+    public static final String ATTRIBUTE = "lambda";
+    public static final String RUNTIME = "Runtime";
+    public static final String ARCHITECTURES = "Architectures";
+    public static final String STORAGE = "EphemeralStorage";
+    public static final String LOGGING = "LoggingConfig";
+    public static final String APPLICATION_LEVEL = "ApplicationLogLevel";
+    public static final String SYSTEM_LEVEL = "SystemLogLevel";
 
     private final String defaultGroup;
     private SandboxOptions declared;
@@ -129,7 +129,7 @@ public final class DeclaredOptions {
     }
 
     /** Returns a name from Lambda's API as {@link SandboxOptions} has it: empty for any version. */
-    static String runtimeName(final String given) {
+    public static String runtimeName(final String given) {
         return given.matches("[a-z]+") ? "" : given;
     }
 
@@ -139,7 +139,7 @@ public final class DeclaredOptions {
     }
 
     /** Returns the declared options, apart from the layers, as fields of Lambda's API. */
-    ObjectNode fields(final FunctionRuntime runtime) {
+    public ObjectNode fields(final FunctionRuntime runtime) {
         return fields(declared, runtime);
     }
 
@@ -193,14 +193,13 @@ public final class DeclaredOptions {
     }
 
     /** Returns the level in upper case, or INFO if it is missing or not one of {@code known}. */
-    static String level(final JsonNode given, final List<String> known) {
+    public static String level(final JsonNode given, final List<String> known) {
         final String level = given.asText().toUpperCase(Locale.ROOT);
         return known.contains(level) ? level : "INFO";
     }
 
-    static ObjectNode attributeOf(final Manifest manifest) {
-        return Documents.objectOf(
-                manifest.attributes().getOrDefault(ATTRIBUTE, "").getBytes(UTF_8));
+    public static ObjectNode attributeOf(final Manifest manifest) {
+        return Json.objectOf(manifest.attributes().getOrDefault(ATTRIBUTE, "").getBytes(UTF_8));
     }
 
     private static String orElse(final String text, final String otherwise) {

@@ -1,6 +1,12 @@
-package io.berth.code;
+package io.berth.catalog;
 
 import io.berth.client.FunctionSettings;
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.code.CodeClient;
+import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
+import io.berth.code.RuntimeLabels;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.LabelText;
 import java.io.IOException;

@@ -1,9 +1,13 @@
-package io.berth.code;
+package io.berth.catalog;
 
-import static io.berth.code.TenantDocuments.objectIn;
+import static io.berth.catalog.TenantDocuments.objectIn;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.code.Layer;
+import io.berth.code.LayerName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

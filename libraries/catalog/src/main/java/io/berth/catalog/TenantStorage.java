@@ -1,8 +1,10 @@
-package io.berth.code;
+package io.berth.catalog;
 
 import io.berth.client.AdminClient;
 import io.berth.client.AdminDocuments;
 import io.berth.client.AdminReply;
+import io.berth.code.Archive;
+import io.berth.code.CodeClient;
 import io.berth.control.ControlException;
 import java.io.IOException;
 import java.util.function.Function;

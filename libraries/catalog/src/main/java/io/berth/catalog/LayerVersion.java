@@ -1,9 +1,12 @@
-package io.berth.code;
+package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.Archive;
+import io.berth.code.BadCode;
+import io.berth.code.Layer;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
