@@ -73,6 +73,8 @@
     <rocksdb.classifier/>
     <!-- Filter patterns of CloudWatch Logs: regular expressions in linear time, whatever a tenant writes. -->
     <re2j.version>1.8</re2j.version>
+    <!-- Caches that evict by size and age, instead of emptying themselves when full. -->
+    <caffeine.version>3.3.1</caffeine.version>
     <!-- Schedules: parses the fields of cron expressions, with L, W and #. -->
     <cron.version>9.2.1</cron.version>
     <!-- Event source mappings: Kafka's own client. -->

@@ -14,5 +14,10 @@
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>http-routes</artifactId></dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version>
+      <!-- It depends only on annotations. -->
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 </project>

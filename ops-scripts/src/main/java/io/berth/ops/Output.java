@@ -31,4 +31,8 @@ public final class Output {
     public ProgressLine progress() {
         return new ProgressLine(out, out == System.out && ProgressLine.isTerminal());
     }
+
+    public void warn(final String warning) {
+        tell("warning: " + warning);
+    }
 }

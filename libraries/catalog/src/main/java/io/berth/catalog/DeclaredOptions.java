@@ -1,10 +1,9 @@
 package io.berth.catalog;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.FunctionSetting;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
@@ -34,7 +33,6 @@ public final class DeclaredOptions {
     /** The values of {@code SystemLogLevel}. */
     public static final List<String> SYSTEM_LEVELS = List.of("DEBUG", "INFO", "WARN");
 
-    public static final String ATTRIBUTE = "lambda";
     public static final String RUNTIME = "Runtime";
     public static final String ARCHITECTURES = "Architectures";
     public static final String STORAGE = "EphemeralStorage";
@@ -55,7 +53,8 @@ public final class DeclaredOptions {
         effective = manifest == null ? SandboxOptions.DEFAULTS : manifest.options();
         declared =
                 effective.isLegacy()
-                        ? withStored(effective, attributeOf(manifest), manifest.runtime())
+                        ? withStored(
+                                effective, FunctionSetting.fieldsOf(manifest), manifest.runtime())
                         : effective;
     }
 
@@ -79,13 +78,15 @@ public final class DeclaredOptions {
     /** Returns the manifest with these options. It is unchanged if no option has changed. */
     public Manifest applyTo(final Manifest manifest) {
         final FunctionRuntime runtime = manifest.runtime();
-        final ObjectNode stored = attributeOf(manifest);
+        final ObjectNode stored = FunctionSetting.fieldsOf(manifest);
         final ObjectNode before =
                 fields(withStored(SandboxOptions.DEFAULTS, stored, runtime), runtime);
         final Map<String, String> attributes = new HashMap<>(manifest.attributes());
         for (final Map.Entry<String, JsonNode> field : fields(declared, runtime).properties()) {
             if (!field.getValue().equals(before.get(field.getKey()))) {
-                attributes.put(ATTRIBUTE, stored.set(field.getKey(), field.getValue()).toString());
+                attributes.put(
+                        FunctionSetting.ATTRIBUTE,
+                        stored.set(field.getKey(), field.getValue()).toString());
             }
         }
         return new Manifest(
@@ -196,10 +197,6 @@ public final class DeclaredOptions {
     public static String level(final JsonNode given, final List<String> known) {
         final String level = given.asText().toUpperCase(Locale.ROOT);
         return known.contains(level) ? level : "INFO";
-    }
-
-    public static ObjectNode attributeOf(final Manifest manifest) {
-        return Json.objectOf(manifest.attributes().getOrDefault(ATTRIBUTE, "").getBytes(UTF_8));
     }
 
     private static String orElse(final String text, final String otherwise) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.Manifest;
 import io.berth.control.Sha256;
+import io.berth.json.Json;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
 import java.io.IOException;
@@ -163,7 +164,7 @@ public final class SiteCatalog {
         if (site == null) {
             final byte[] bytes = storage.get(tenant, digest);
             try {
-                site = Optional.of(SiteJson.parse(TenantDocuments.objectOf(bytes)));
+                site = Optional.of(SiteJson.parse(Json.objectOf(bytes)));
             } catch (final IllegalArgumentException ex) {
                 site = Optional.empty();
             }

@@ -1,17 +1,12 @@
 package io.berth.catalog;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.Manifest;
 import io.berth.control.ControlException;
-import java.io.CharConversionException;
+import io.berth.json.Json;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * Reads and changes the documents of tenants. A document is a JSON object with one section for each
@@ -19,18 +14,9 @@ import java.util.stream.Stream;
  * value of a field named {@code archive}. Blocking and thread-safe.
  */
 public final class TenantDocuments {
-    private static final int ATTEMPTS = 30;
-    private static final long PAUSE_NS = 20_000_000;
-    private static final ObjectMapper JSON =
-            new ObjectMapper(
-                    JsonFactory.builder()
-                            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-                            .build());
 
     private final TenantStorage storage;
-
-    /** Striped locks that serialise this process's changes to a document, to avoid retries. */
-    private final Object[] turns = Stream.generate(Object::new).limit(64).toArray();
+    private final Retries retries = new Retries();
 
     /** A change to one section. It runs again if someone else has changed the document. */
     public interface Edit {
@@ -61,42 +47,30 @@ public final class TenantDocuments {
      */
     public void change(final String tenant, final String section, final Edit edit)
             throws IOException {
-        synchronized (turns[Math.floorMod(tenant.hashCode(), turns.length)]) {
-            for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-                final String read = storage.digest(tenant);
-                final ObjectNode document = load(tenant, read);
-                final String note = edit.apply(objectIn(document, section));
-                if (note == null || storage.replace(tenant, read, store(tenant, document), note)) {
-                    return;
-                }
-                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(attempt * PAUSE_NS));
-            }
+        if (retries.run(tenant, "", () -> attempt(tenant, section, edit)).isEmpty()) {
+            throw new ControlException(
+                    ControlException.BUSY,
+                    "too many changes to tenant " + tenant + " are in progress: try again");
         }
-        throw new ControlException(
-                ControlException.BUSY,
-                "too many changes to tenant " + tenant + " are in progress: try again");
+    }
+
+    private Optional<ObjectNode> attempt(final String tenant, final String section, final Edit edit)
+            throws IOException {
+        final String read = storage.digest(tenant);
+        final ObjectNode document = load(tenant, read);
+        final String note = edit.apply(objectIn(document, section));
+        return note == null || storage.replace(tenant, read, store(tenant, document), note)
+                ? Optional.of(document)
+                : Optional.empty();
     }
 
     private ObjectNode load(final String tenant, final String digest) throws IOException {
-        return digest.isEmpty() ? JSON.createObjectNode() : objectOf(storage.get(tenant, digest));
-    }
-
-    /** Parses a tenant's file. Anything but a JSON object counts as an empty one. */
-    public static ObjectNode objectOf(final byte[] file) throws IOException {
-        try {
-            if (JSON.readTree(file) instanceof final ObjectNode document) {
-                return document;
-            }
-        } catch (final JsonProcessingException | CharConversionException ignored) {
-            // An owner can store any bytes. They count as empty, so that a change can repair them.
-        }
-        return JSON.createObjectNode();
+        return digest.isEmpty() ? Json.object() : Json.objectOf(storage.get(tenant, digest));
     }
 
     private String store(final String tenant, final ObjectNode document) throws IOException {
         // A unique revision keeps a digest from recurring, so comparing digests is safe.
-        final byte[] bytes =
-                JSON.writeValueAsBytes(document.put("revision", UUID.randomUUID().toString()));
+        final byte[] bytes = Json.bytes(document.put("revision", UUID.randomUUID().toString()));
         if (bytes.length > Manifest.MAX_BYTES) {
             throw new ControlException(
                     ControlException.FULL,

@@ -7,19 +7,9 @@ import io.berth.code.Archive;
 import io.berth.code.CodeClient;
 import io.berth.control.ControlException;
 import java.io.IOException;
-import java.util.function.Function;
 
 /** Where a cluster keeps its tenants' files, and the digest of each tenant's document. */
 public interface TenantStorage {
-    /** Lends an admin client for one request, and translates the request's exceptions. */
-    interface Admin {
-        <T> T ask(Function<AdminClient, T> request);
-
-        /** Like {@link #ask}, for a request that the audit log records. */
-        default <T> T change(final Function<AdminClient, T> request) {
-            return ask(request);
-        }
-    }
 
     /** Whether the cluster's feature level lets tenants have documents. */
     boolean hasDocuments();

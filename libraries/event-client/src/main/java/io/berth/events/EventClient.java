@@ -189,19 +189,27 @@ public final class EventClient {
     }
 
     /**
-     * Sets the queue that gets the payload of each failed event of a function and its versions. An
-     * empty ARN removes it.
+     * Sets the queue that gets the payload of each failed event of a function and its versions,
+     * unless the function's configuration names one. An empty ARN removes it.
      */
     public Outcome setDeadLetter(final String tenant, final String function, final String arn) {
-        return change(
-                Operation.SET_DEAD_LETTER,
-                null,
-                "tenant",
-                tenant,
-                "function",
-                function,
-                "queue",
-                arn);
+        return deadLetter(tenant, function, arn, false);
+    }
+
+    /**
+     * Like {@link #setDeadLetter}, for the queue that the function's configuration names. Berth's
+     * own tools call this.
+     */
+    public Outcome copyDeadLetter(final String tenant, final String function, final String arn) {
+        return deadLetter(tenant, function, arn, true);
+    }
+
+    private Outcome deadLetter(
+            final String tenant, final String function, final String arn, final boolean isCopy) {
+        final Object[] query = {
+            "tenant", tenant, "function", function, "queue", arn, "copy", isCopy
+        };
+        return change(Operation.SET_DEAD_LETTER, null, query);
     }
 
     /** Returns the client for brokers and event source mappings. */

@@ -1,7 +1,9 @@
 package io.berth.templates;
 
+import io.berth.code.FunctionSetting;
 import io.berth.events.InvokeConfig;
 import io.berth.routes.Cors;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -57,4 +59,14 @@ public record FunctionSpec(
      * @param cors null if the function handles CORS itself.
      */
     public record Url(String alias, boolean isPublic, boolean isStreamed, Cors cors) {}
+
+    /** Returns the value of each setting that templates can express. */
+    public Map<FunctionSetting, String> settings() {
+        return new EnumMap<>(
+                Map.of(
+                        FunctionSetting.DESCRIPTION,
+                        description,
+                        FunctionSetting.DEAD_LETTER_QUEUE,
+                        deadLetterTarget));
+    }
 }

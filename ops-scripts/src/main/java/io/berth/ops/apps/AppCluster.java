@@ -1,30 +1,23 @@
 package io.berth.ops.apps;
 
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
 import io.berth.catalog.LayerCatalog;
 import io.berth.catalog.SiteCatalog;
+import io.berth.catalog.StoredFunction;
 import io.berth.catalog.TenantStorage;
-import io.berth.client.FunctionSettings;
-import io.berth.client.FunctionVersions;
-import io.berth.code.CodeClient;
-import io.berth.code.Manifest;
+import io.berth.client.FunctionInfo;
 import io.berth.errors.Failure;
 import io.berth.events.EventClient;
-import io.berth.front.control.StoredNotes;
-import io.berth.ops.Output;
-import io.berth.ops.cell.AdminSession;
-import io.berth.ops.command.ConnectOptions;
-import io.berth.schemas.protocol.SandboxKind;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** One tenant's part of a cluster, with the clients that a deployment needs. For one thread. */
-final class AppCluster implements AutoCloseable {
+/** One tenant's part of a cluster, as a deployment uses it. For one thread. */
+final class AppCluster {
     final String tenant;
-    final ConnectOptions connection;
-    final Output output;
-    final AdminSession cell;
-    final CodeClient nodes;
+    final Catalog catalog;
+    final Consumer<String> notices;
     final EventClient events;
     final AppCatalog apps;
     final LayerCatalog layers;
@@ -32,69 +25,39 @@ final class AppCluster implements AutoCloseable {
 
     private final Set<String> warnings = new HashSet<>();
 
-    /** A function as it is now. Its settings and its manifest are null if it has none. */
-    record Live(
-            FunctionVersions versions,
-            StoredNotes notes,
-            FunctionSettings settings,
-            Manifest manifest) {}
-
-    private AppCluster(
-            final ConnectOptions connection,
-            final AdminSession cell,
-            final String tenant,
-            final Output output) {
+    /** {@code notices} receives lines for the user. */
+    AppCluster(final Catalog catalog, final String tenant, final Consumer<String> notices) {
+        this.catalog = catalog;
         this.tenant = tenant;
-        this.connection = connection;
-        this.output = output;
-        this.cell = cell;
-        nodes = connection.code();
-        events = connection.events();
-        final TenantStorage storage = cell.tenantStorage(nodes);
-        apps = new AppCatalog(storage, tenant);
-        layers = new LayerCatalog(storage);
-        sites = new SiteCatalog(storage);
-        if (!storage.hasDocuments()) {
+        this.notices = notices;
+        events = catalog.events.store;
+        apps = new AppCatalog(catalog.storage, tenant);
+        layers = new LayerCatalog(catalog.storage);
+        sites = new SiteCatalog(catalog.storage);
+        if (!catalog.storage.hasDocuments()) {
             throw new Failure(TenantStorage.needDocuments("applications"));
         }
     }
 
-    static AppCluster connect(
-            final ConnectOptions connection, final String tenant, final Output output) {
-        final AdminSession cell = connection.connect();
-        try {
-            return new AppCluster(connection, cell, tenant, output);
-        } catch (final RuntimeException ex) {
-            cell.close();
-            throw ex;
-        }
+    FunctionName nameOf(final String function) {
+        return new FunctionName(tenant, function);
     }
 
     /** Reads a function, which need not exist. */
-    Live function(final String name) throws IOException {
-        // The revision is read first, so it is never newer than the settings.
-        final FunctionVersions versions =
-                cell.ask("list versions", client -> client.versions().read(tenant, name));
-        final FunctionSettings settings =
-                versions.exists() ? cell.describeFunction(tenant, name).settings() : null;
-        return new Live(
-                versions,
-                new StoredNotes(nodes, versions),
-                settings,
-                settings == null || settings.kind() != SandboxKind.PROCESS
-                        ? null
-                        : nodes.manifest(tenant, settings.code()));
+    StoredFunction function(final String name) {
+        return catalog.read(nameOf(name));
     }
 
-    /** Prints a warning once, however many functions cause it. */
+    /** Returns whether a function or version has no running or queued call, and no booking. */
+    boolean isIdle(final StoredFunction version) {
+        final FunctionInfo info = catalog.find(version.name());
+        return info == null || info.inFlight() == 0 && info.queued() == 0;
+    }
+
+    /** Reports a warning once, however many functions cause it. */
     void warn(final String warning) {
         if (warnings.add(warning)) {
-            output.tell("warning: " + warning);
+            notices.accept("warning: " + warning);
         }
-    }
-
-    @Override
-    public void close() {
-        cell.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.ops.apps;
 
+import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.ConnectOptions;
 import io.berth.ops.command.FunctionOptions;
 import io.berth.ops.command.ReportingCommand;
@@ -21,7 +22,7 @@ abstract class AppCommand extends ReportingCommand {
         return new FunctionOptions(tenant, "").tenant();
     }
 
-    final AppCluster connect() {
-        return AppCluster.connect(connection, tenant(), output);
+    final AppCluster clusterOf(final AdminSession session) {
+        return new AppCluster(session.catalog(output::warn), tenant(), output::tell);
     }
 }

@@ -2,6 +2,7 @@ package io.berth.ops.apps;
 
 import io.berth.errors.Failure;
 import io.berth.ops.Subcommands;
+import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.HostOptions;
 import io.berth.ops.output.PlainText;
@@ -74,7 +75,8 @@ public final class AppsCommand {
         protected final void execute() {
             Step.run(
                     () -> {
-                        try (AppCluster cluster = connect()) {
+                        try (AdminSession session = connection.connect()) {
+                            final AppCluster cluster = clusterOf(session);
                             writeJson(ask(cluster));
                         }
                     });

@@ -110,7 +110,7 @@ final class CodePacks implements AutoCloseable {
 
     void upload(final AppCluster cluster) throws IOException {
         for (final Archive archive : bySource.values()) {
-            cluster.nodes.put(cluster.tenant, archive);
+            cluster.catalog.code.put(cluster.tenant, archive);
         }
     }
 

@@ -2,6 +2,7 @@ package io.berth.ops.apps;
 
 import io.berth.errors.UserError;
 import io.berth.ops.Output;
+import io.berth.ops.cell.AdminSession;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
@@ -117,7 +118,8 @@ public final class DeployCommand extends AppCommand {
             }
             hasStarted |= local.start();
             nameCell(connection.name());
-            try (AppCluster cluster = connect()) {
+            try (AdminSession session = connection.connect()) {
+                final AppCluster cluster = clusterOf(session);
                 final Map<String, String> remembered = recall(cluster);
                 Transition.requireFree(application.name(), record);
                 prepare(packs, cluster, remembered);
@@ -180,7 +182,8 @@ public final class DeployCommand extends AppCommand {
             final Optional<String> failure =
                     Step.failureOf(
                             () -> {
-                                try (AppCluster cluster = connect()) {
+                                try (AdminSession session = connection.connect()) {
+                                    final AppCluster cluster = clusterOf(session);
                                     nameCell(connection.name());
                                     recall(cluster);
                                     if (!record.equals(AppRecord.NONE)) {

@@ -1,20 +1,15 @@
 package io.berth.ops.apps;
 
-import io.berth.code.Manifest;
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.EventStoreException;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.front.control.StoredNotes;
-import io.berth.ops.events.EventReports;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,9 +20,6 @@ final class EventChanges {
     private final Plan plan;
     private final AppCluster cluster;
 
-    /** The dead-letter queue of a function. */
-    private record DeadLetter(String function, String queue) {}
-
     EventChanges(final Plan plan) {
         this.plan = plan;
         cluster = plan.cluster;
@@ -36,14 +28,14 @@ final class EventChanges {
     void plan() throws IOException {
         try {
             planConfigs();
-            planDeadLetters();
+            checkDeadLetterQueues();
             new ScheduleChanges(plan).plan();
             new MappingChanges(plan).plan();
         } catch (final EventStoreException ex) {
             if (ex.outcome() == Outcome.NO_STORE) {
                 throw new Failure(
                         "the application has schedules, mappings or event settings, but "
-                                + EventReports.NO_STORE,
+                                + EventSettings.NO_STORE,
                         ex);
             }
             throw ex;
@@ -72,7 +64,7 @@ final class EventChanges {
             final InvokeConfig now = find(config.target()).orElse(null);
             final Step step =
                     () ->
-                            EventReports.require(
+                            EventSettings.require(
                                     cluster.events.putConfig(
                                             new InvokeConfig(
                                                     config.target(),
@@ -131,58 +123,20 @@ final class EventChanges {
         return plan.wanted.functions().stream().anyMatch(spec -> spec.name().equals(function));
     }
 
-    /** The store does not show a function's queue, so each release that may have set one counts. */
-    private void planDeadLetters() throws IOException {
-        final List<DeadLetter> known =
-                plan.known(
-                        release ->
-                                release.functions().stream()
-                                        .map(
-                                                spec ->
-                                                        new DeadLetter(
-                                                                spec.name(),
-                                                                spec.deadLetterTarget())));
-        for (final FunctionSpec spec : plan.wanted.functions()) {
-            final String queue = spec.deadLetterTarget();
-            final Set<String> possible =
-                    known.stream()
-                            .filter(one -> one.function.equals(spec.name()))
-                            .map(DeadLetter::queue)
-                            .collect(Collectors.toCollection(HashSet::new));
-            final Manifest now = cluster == null ? null : cluster.function(spec.name()).manifest();
-            possible.add(now == null ? "" : StoredNotes.deadLetterIn(now));
-            final Plan.Resource resource = new Plan.Resource("dead-letter queue", spec.name());
-            final Step step =
-                    () ->
-                            requireGone(
-                                    cluster.events.setDeadLetter(
-                                            cluster.tenant, spec.name(), queue));
-            if (queue.isEmpty()) {
-                if (!possible.equals(Set.of(""))) {
-                    plan.delete(Plan.Phase.OLD_SETTINGS, resource, step);
-                }
-                continue;
-            }
-            if (cluster != null) {
-                plan.attempt(
-                        spec.position(),
-                        resource,
-                        () -> cluster.events.checkQueue(cluster.tenant, queue));
-            }
-            if (possible.equals(Set.of(""))) {
-                plan.create(Plan.Phase.EVENT_SETTINGS, resource, queue, step);
-            } else {
-                plan.update(
-                        Plan.Phase.EVENT_SETTINGS,
-                        resource,
-                        new Differences().name("queue", possible, Set.of(queue)),
-                        step);
-            }
-        }
-    }
-
     /** Throws unless a change was made, or its subject no longer exists. */
     static void requireGone(final Outcome outcome) {
-        EventReports.require(outcome, null);
+        EventSettings.require(outcome, null);
+    }
+
+    private void checkDeadLetterQueues() throws IOException {
+        for (final FunctionSpec spec :
+                cluster == null ? List.<FunctionSpec>of() : plan.wanted.functions()) {
+            plan.attempt(
+                    spec.position(),
+                    new Plan.Resource("dead-letter queue", spec.name()),
+                    () ->
+                            cluster.catalog.events.checkDeadLetterQueue(
+                                    cluster.tenant, spec.deadLetterTarget()));
+        }
     }
 }

@@ -1,28 +1,27 @@
 package io.berth.ops.apps;
 
-import io.berth.catalog.DeclaredOptions;
-import io.berth.catalog.Deployment;
-import io.berth.catalog.WorkerLabels;
+import io.berth.catalog.Change;
+import io.berth.catalog.FunctionDefinition;
+import io.berth.catalog.FunctionFiles;
+import io.berth.catalog.StoredFunction;
 import io.berth.client.FunctionSettings;
-import io.berth.client.FunctionVersions;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.FunctionSetting;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
-import io.berth.code.RuntimeChoice;
 import io.berth.concurrent.Await;
-import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
 import io.berth.events.Page;
 import io.berth.events.QueueInfo;
-import io.berth.front.control.StoredNotes;
 import io.berth.ops.command.DurationConverter;
-import io.berth.ops.events.ConfigCleanup;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -42,6 +41,7 @@ final class FunctionChanges {
     private final Plan plan;
     private final AppCluster cluster;
     private final LayerChanges layers;
+    private boolean isStoreAway;
 
     FunctionChanges(final Plan plan, final LayerChanges layers) {
         this.plan = plan;
@@ -65,27 +65,28 @@ final class FunctionChanges {
         return new Plan.Resource("function", name);
     }
 
-    private boolean isOwn(final AppCluster.Live live) {
-        return live.notes().application(0).equals(plan.application);
+    private boolean isOwn(final StoredFunction live) {
+        return live.application().equals(plan.application);
     }
 
-    private AppCluster.Live readOwn(final String name) throws IOException {
-        final AppCluster.Live live = cluster.function(name);
+    private StoredFunction own(final StoredFunction live) {
         if (live.versions().exists() && !isOwn(live)) {
-            throw plan.notOwn(live.notes().application(0), "berth functions delete " + name);
+            throw plan.notOwn(live.application(), "berth functions delete " + live.name().name());
         }
         return live;
     }
 
     private void plan(final FunctionSpec spec) throws IOException {
-        final AppCluster.Live live = cluster == null ? null : readOwn(spec.name());
+        final StoredFunction live = cluster == null ? null : own(cluster.function(spec.name()));
         final boolean exists = live != null && live.versions().exists();
-        final Manifest manifest = manifestOf(spec, exists ? live.manifest() : null);
+        final FunctionSettings settings = settingsOf(live, spec);
+        final Manifest now = exists ? cluster.catalog.files.manifest(settings) : null;
+        final Manifest manifest = definitionOf(spec, settings, now).manifest();
         if (exists) {
             plan.update(
                     Plan.Phase.FUNCTIONS,
                     resourceOf(spec.name()),
-                    differences(live, spec, manifest),
+                    differences(live, settings, now, spec, manifest),
                     () -> deploy(spec));
         } else {
             plan.create(
@@ -96,10 +97,37 @@ final class FunctionChanges {
         }
         new AliasChanges(plan, spec).plan(exists ? live : null, manifest);
         new UrlChanges(plan, spec).plan(exists ? live : null);
+        showDeadLetterQueue(spec, FunctionSetting.DEAD_LETTER_QUEUE.in(now));
+    }
+
+    /** A plan lists the queue as a resource, although it changes with its function. */
+    private void showDeadLetterQueue(final FunctionSpec spec, final String now) {
+        final Plan.Resource resource = new Plan.Resource("dead-letter queue", spec.name());
+        final String queue = spec.deadLetterTarget();
+        if (!now.isEmpty() && !queue.isEmpty()) {
+            plan.update(
+                    Plan.Phase.EVENT_SETTINGS,
+                    resource,
+                    new Differences().name("queue", now, queue),
+                    () -> {});
+        } else if (!queue.isEmpty()) {
+            plan.create(Plan.Phase.EVENT_SETTINGS, resource, queue, () -> {});
+        } else if (!now.isEmpty()) {
+            plan.delete(Plan.Phase.OLD_SETTINGS, resource, () -> {});
+        }
+    }
+
+    private FunctionSettings settingsOf(final StoredFunction live, final FunctionSpec spec) {
+        return live != null && live.exists()
+                ? cluster.catalog.describe(live).settings()
+                : FunctionSettings.defaults(
+                        cluster == null ? "default" : cluster.tenant, spec.name());
     }
 
     /** {@code now} is the function's current manifest, or null. */
-    private Manifest manifestOf(final FunctionSpec spec, final Manifest now) throws IOException {
+    private FunctionDefinition definitionOf(
+            final FunctionSpec spec, final FunctionSettings base, final Manifest now)
+            throws IOException {
         final Release.Code code =
                 plan.wanted
                         .functionCode()
@@ -111,8 +139,19 @@ final class FunctionChanges {
         final List<Layer> own = layers.of(spec, now == null ? List.of() : now.options().layers());
         Layer.checkTotal(own, code.unpackedBytes());
         final FunctionSpec.Logging logging = spec.logging();
-        final DeclaredOptions options = new DeclaredOptions(spec.name(), null);
-        options.set(
+        final long reserved =
+                spec.reservedConcurrency() == null
+                        ? FunctionSettings.NONE_RESERVED
+                        : spec.reservedConcurrency();
+        final FunctionDefinition definition = new FunctionDefinition(base, null);
+        definition.settings =
+                base.with(
+                        s -> {
+                            s.memoryMb = spec.memoryMb();
+                            s.timeoutNs = TimeUnit.SECONDS.toNanos(spec.timeoutS());
+                            s.reservedConcurrency = reserved;
+                        });
+        definition.options.set(
                 draft -> {
                     draft.runtimeName = FunctionRuntime.nameWithVersion(spec.runtime());
                     draft.tmpMb = spec.storageMb();
@@ -126,15 +165,12 @@ final class FunctionChanges {
                                         "");
                     }
                 });
-        return options.applyTo(
-                new Manifest(
-                        cluster == null ? "default" : cluster.tenant,
-                        FunctionRuntime.parse(spec.runtime()),
-                        code.archive(),
-                        code.bytes(),
-                        spec.handler(),
-                        spec.environment(),
-                        StoredNotes.attributesOf(spec.description(), spec.deadLetterTarget())));
+        definition.useStored(code.archive(), code.bytes());
+        definition.runtime = FunctionRuntime.parse(spec.runtime());
+        definition.handler = spec.handler();
+        definition.environment = spec.environment();
+        spec.settings().forEach((setting, value) -> setting.set(definition.fields, value));
+        return definition;
     }
 
     private static String levelOf(final String given) {
@@ -142,9 +178,13 @@ final class FunctionChanges {
     }
 
     private static Differences differences(
-            final AppCluster.Live live, final FunctionSpec spec, final Manifest wanted) {
+            final StoredFunction live,
+            final FunctionSettings settings,
+            final Manifest now,
+            final FunctionSpec spec,
+            final Manifest wanted) {
         final Differences found = new Differences();
-        final Manifest now = live.manifest();
+
         found.name("code", now == null ? null : now.archive(), wanted.archive());
         if (now != null) {
             found.value("runtime", runtimeOf(now), runtimeOf(wanted))
@@ -159,17 +199,16 @@ final class FunctionChanges {
                             "architecture",
                             now.options().architecture(),
                             wanted.options().architecture())
-                    .name("logging", now.options().logging(), wanted.options().logging())
-                    .name("description", StoredNotes.descriptionIn(now), spec.description())
-                    .name(
-                            "dead-letter queue",
-                            StoredNotes.deadLetterIn(now),
-                            spec.deadLetterTarget());
+                    .name("logging", now.options().logging(), wanted.options().logging());
+            for (final FunctionSetting setting : FunctionSetting.values()) {
+                found.name(setting.label, setting.in(now), setting.in(wanted));
+            }
             if (found.list().isEmpty()) {
                 found.name("settings without effect", now, wanted);
             }
         }
-        final FunctionSettings settings = live.settings();
+        final Map<String, String> tags = new HashMap<>();
+        live.tags().forEachEntry((key, value) -> tags.put(key, value.asText()));
         final long reserved = settings.reservedConcurrency();
         return found.value("memory", settings.memoryMb() + " MB", spec.memoryMb() + " MB")
                 .value(
@@ -180,8 +219,11 @@ final class FunctionChanges {
                         "reserved concurrency",
                         reserved == FunctionSettings.NONE_RESERVED ? "" : "" + reserved,
                         Objects.toString(spec.reservedConcurrency(), ""))
-                .keys("tag", live.notes().tags(), spec.tags())
-                .name("recursion", live.notes().allowsRecursion(), spec.allowsRecursion());
+                .keys("tag", tags, spec.tags())
+                .name(
+                        "recursion",
+                        live.recursion(() -> null) == StoredFunction.Recursion.ALLOW,
+                        spec.allowsRecursion());
     }
 
     private static String runtimeOf(final Manifest manifest) {
@@ -190,68 +232,44 @@ final class FunctionChanges {
                 : manifest.options().runtimeName();
     }
 
-    private void deploy(final FunctionSpec spec) throws IOException {
-        final AppCluster.Live live = readOwn(spec.name());
-        final Manifest manifest = manifestOf(spec, live.manifest());
-        final FunctionSettings settings =
-                Objects.requireNonNullElse(
-                                live.settings(),
-                                FunctionSettings.defaults(cluster.tenant, spec.name()))
-                        .with(
-                                s -> {
-                                    s.memoryMb = spec.memoryMb();
-                                    s.timeoutNs = TimeUnit.SECONDS.toNanos(spec.timeoutS());
-                                    s.reservedConcurrency =
-                                            spec.reservedConcurrency() == null
-                                                    ? FunctionSettings.NONE_RESERVED
-                                                    : spec.reservedConcurrency();
-                                });
-        final RuntimeChoice choice =
-                WorkerLabels.choose(
-                        cluster.connection.anyNode(), settings, manifest, cluster::warn);
-        final FunctionSettings stored =
-                Deployment.store(cluster.nodes, settings, manifest, null, choice);
-        live.notes().setApplication(0, plan.application);
-        live.notes().replace(spec.tags(), spec.allowsRecursion());
-        final FunctionVersions edited = live.notes().store();
-        cluster.cell
-                .handovers()
-                .ofFunction(
-                        stored.tenant(),
-                        stored.name(),
-                        () ->
-                                cluster.cell.changeVersions(
-                                        spec.position() == null
-                                                ? "deploy it"
-                                                : "deploy it from " + spec.position(),
-                                        versions -> versions.deploy(edited, stored)));
+    private void deploy(final FunctionSpec spec) {
+        cluster.catalog.change(cluster.nameOf(spec.name()), live -> deployment(own(live), spec));
+    }
+
+    private Change deployment(final StoredFunction live, final FunctionSpec spec) {
+        final FunctionSettings settings = settingsOf(live, spec);
+        final Manifest now = cluster.catalog.files.manifest(settings);
+        final FunctionDefinition definition =
+                FunctionFiles.access(() -> definitionOf(spec, settings, now));
+        live.revise();
+        live.setApplication(plan.application);
+        live.allowRecursion(spec.allowsRecursion());
+        StoredFunction.addTags(live.tags().removeAll(), spec.tags());
+        return new Change.Deploy(definition.store(cluster.catalog, cluster::warn));
     }
 
     /** Deleting a function rejects its queued calls, so this lets them start and end first. */
     private void delete(final String name) throws IOException {
-        final FunctionVersions read = cluster.function(name).versions();
-        final EventClient events = new EventClient(cluster.connection.handle(), Duration.ZERO);
+        final StoredFunction live = cluster.function(name);
         final BooleanSupplier isIdle =
                 () ->
-                        !hasDueEvents(events, name)
-                                && read.versions().stream()
-                                        .map(version -> read.nameOf(version.route().version()))
-                                        .allMatch(version -> AliasChanges.isIdle(cluster, version));
+                        (isStoreAway || !hasDueEvents(name))
+                                && live.versions().versions().stream()
+                                        .allMatch(one -> cluster.isIdle(live.as(one.name())));
         if (!isIdle.getAsBoolean()) {
-            cluster.output.tell("waiting for the calls of " + name + " to end");
+            cluster.notices.accept("waiting for the calls of " + name + " to end");
             Await.until(DRAIN_LIMIT, DRAIN_INTERVAL, isIdle);
         }
         if (isOwn(cluster.function(name))) {
-            cluster.cell.deleteFunction(cluster.tenant, name);
-            ConfigCleanup.run(cluster.connection.handle(), cluster.tenant, name, cluster.output);
+            cluster.catalog.delete(live.name());
         }
     }
 
-    private boolean hasDueEvents(final EventClient events, final String name) {
+    private boolean hasDueEvents(final String name) {
         try {
             String cursor = "";
             do {
-                final Page<QueueInfo> page = events.queues(cluster.tenant, cursor);
+                final Page<QueueInfo> page = cluster.events.queues(cluster.tenant, cursor);
                 for (final QueueInfo queue : page.items()) {
                     if (queue.function().equals(name)) {
                         return queue.counts().running() > 0
@@ -262,6 +280,7 @@ final class FunctionChanges {
             } while (!cursor.isEmpty());
             return false;
         } catch (final EventStoreException noStore) {
+            isStoreAway = true;
             return false;
         }
     }

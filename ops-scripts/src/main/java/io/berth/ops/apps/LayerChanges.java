@@ -118,7 +118,7 @@ final class LayerChanges {
         final AppCluster cluster = plan.cluster;
         final Path zip = Files.createTempFile("berth-layer", ".zip");
         try {
-            cluster.nodes.download(
+            cluster.catalog.code.download(
                     cluster.tenant, plan.wanted.layerCode().get(spec.name()).archive(), zip);
             cluster.layers.publish(cluster.tenant, spec.name(), Archive.of(zip), detailsOf(spec));
         } finally {

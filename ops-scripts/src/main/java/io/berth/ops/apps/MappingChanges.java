@@ -2,13 +2,13 @@ package io.berth.ops.apps;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.ops.events.EventReports;
 import io.berth.templates.MappingSpec;
 import java.io.IOException;
 import java.util.List;
@@ -134,6 +134,6 @@ final class MappingChanges {
             throw new Failure(
                     "another mapping reads that source for this function or consumer group");
         }
-        EventReports.require(outcome, "its function does not exist");
+        EventSettings.require(outcome, "its function does not exist");
     }
 }

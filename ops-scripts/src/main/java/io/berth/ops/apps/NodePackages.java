@@ -1,6 +1,6 @@
 package io.berth.ops.apps;
 
-import io.berth.catalog.TenantDocuments;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,14 +37,8 @@ final class NodePackages {
 
     /** Returns the names in a field of a {@code package.json}. A malformed file has none. */
     static Stream<String> namesIn(final byte[] file, final String field) {
-        try {
-            return TenantDocuments.objectOf(file)
-                    .path(field)
-                    .propertyStream()
-                    .map(Map.Entry::getKey);
-        } catch (final IOException ex) {
-            return Stream.empty();
-        }
+
+        return Json.objectOf(file).path(field).propertyStream().map(Map.Entry::getKey);
     }
 
     private static Set<Path> needed(final Path root, final List<String> fields) throws IOException {

@@ -1,11 +1,11 @@
 package io.berth.ops.apps;
 
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Outcome;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.timetable.Timetable;
-import io.berth.ops.events.EventReports;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -132,6 +132,6 @@ final class ScheduleChanges {
         if (outcome == Outcome.CONFLICT) {
             throw new Failure("somebody else has just created it");
         }
-        EventReports.require(outcome, "somebody else has just deleted it");
+        EventSettings.require(outcome, "somebody else has just deleted it");
     }
 }

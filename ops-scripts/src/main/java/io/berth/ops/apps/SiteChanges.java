@@ -81,7 +81,7 @@ final class SiteChanges {
     private void plan(final Site site, final Site now) {
         requireOwn(now);
         if (plan.cluster != null && !site.equals(now)) {
-            Overlaps.warningAbout(site).ifPresent(plan.cluster.output::tell);
+            Overlaps.warningAbout(site).ifPresent(plan.cluster.notices);
         }
         if (now == null) {
             plan.create(Plan.Phase.SITES, resourceOf(site), "", this::switchAll);

@@ -4,14 +4,13 @@ import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.events.EventStoreException;
-import io.berth.front.http.LambdaError;
 import io.berth.ops.output.PlainText;
 import io.berth.templates.TemplateException;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Work that uses the cluster or the local files. */
-interface Step {
+public interface Step {
     void run() throws IOException;
 
     /** Runs it, and turns each expected failure into a command's error of one printable line. */
@@ -20,11 +19,8 @@ interface Step {
             step.run();
         } catch (final UserError | TemplateException | IllegalArgumentException ex) {
             throw new UserError(PlainText.printable(Errors.reason(ex)), ex);
-        } catch (final IOException | Failure | EventStoreException | LambdaError ex) {
-            throw new Failure(
-                    PlainText.printable(
-                            Errors.reason(ex).replaceFirst("^The front end [^:]*: ", "")),
-                    ex);
+        } catch (final IOException | Failure | EventStoreException ex) {
+            throw new Failure(PlainText.printable(Errors.reason(ex)), ex);
         }
     }
 

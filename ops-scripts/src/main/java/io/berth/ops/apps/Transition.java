@@ -151,7 +151,7 @@ final class Transition {
     }
 
     private void tellOfInterruption(final String action) {
-        cluster.output.tell(
+        cluster.notices.accept(
                 "berth: the %s was interrupted, and a part of it may be in effect: repeat it, or run 'berth apps rollback %s'"
                         .formatted(action, name));
     }

@@ -1,11 +1,10 @@
 package io.berth.ops.apps;
 
-import io.berth.client.FunctionVersions;
-import io.berth.front.control.StoredUrl;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredUrl;
 import io.berth.routes.Authorizer;
-import io.berth.routes.Cors;
 import io.berth.templates.FunctionSpec;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,20 +20,10 @@ final class UrlChanges {
     }
 
     /** {@code live} is null for a new function. */
-    void plan(final AppCluster.Live live) {
+    void plan(final StoredFunction live) {
         for (final FunctionSpec.Url url : spec.urls()) {
-            final StoredUrl now = live == null ? null : live.notes().url(url.alias());
-            final Step step =
-                    () ->
-                            edit(
-                                    url.alias(),
-                                    stored ->
-                                            stored.replace(
-                                                    url.isPublic(),
-                                                    url.isStreamed(),
-                                                    url.cors() == null
-                                                            ? null
-                                                            : url.cors().toJson()));
+            final StoredUrl now = live == null ? null : live.as(url.alias()).url();
+            final Step step = () -> edit(url.alias(), stored -> replace(stored, url));
             if (now == null || !now.exists()) {
                 plan.create(
                         Plan.Phase.URLS, resourceOf(url.alias()), protection(url.isPublic()), step);
@@ -48,13 +37,13 @@ final class UrlChanges {
                                         protection(now.isPublic()),
                                         protection(url.isPublic()))
                                 .value("streaming", now.isStreamed(), url.isStreamed())
-                                .name("CORS", Cors.of(now.cors()), url.cors()),
+                                .name("CORS", now.cors(), url.cors()),
                         step);
             }
         }
         for (final Optional<String> dropped : plan.dropped(this::aliasesIn)) {
             final String alias = dropped.orElse(null);
-            if (live != null && live.notes().url(alias).exists()) {
+            if (live != null && live.as(alias).url().exists()) {
                 plan.delete(
                         Plan.Phase.OLD_SETTINGS,
                         resourceOf(alias),
@@ -78,10 +67,16 @@ final class UrlChanges {
         return new Plan.Resource("URL", Release.qualified(spec.name(), alias));
     }
 
-    private void edit(final String alias, final Consumer<StoredUrl> change) throws IOException {
-        final StoredUrl url = plan.cluster.function(spec.name()).notes().url(alias);
-        change.accept(url);
-        final FunctionVersions edited = url.store();
-        plan.cluster.cell.changeVersions("store it", versions -> versions.setDocument(edited));
+    private void edit(final String alias, final Consumer<StoredUrl> change) {
+        plan.cluster.catalog.edit(
+                plan.cluster.nameOf(spec.name()).withQualifier(alias),
+                function -> change.accept(function.url()));
+    }
+
+    private static void replace(final StoredUrl stored, final FunctionSpec.Url url) {
+        stored.setPublic(url.isPublic())
+                .put(StoredUrl.MODE, url.isStreamed() ? "RESPONSE_STREAM" : "BUFFERED")
+                .<ObjectNode>set(StoredUrl.CORS, url.cors() == null ? null : url.cors().toJson())
+                .removeNulls();
     }
 }

@@ -1,16 +1,18 @@
 package io.berth.ops.cell;
 
-import io.berth.catalog.TenantStorage;
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Admin;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.EventSettings;
+import io.berth.catalog.SiteCatalog;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.AdminKeys;
 import io.berth.client.AdminReply;
-import io.berth.client.AdminVersions;
 import io.berth.client.CallId;
 import io.berth.client.CellEpochInfo;
 import io.berth.client.CellStatus;
 import io.berth.client.ClusterHandle;
-import io.berth.client.DeployOptions;
 import io.berth.client.DigestMarkInfo;
 import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
@@ -25,9 +27,9 @@ import io.berth.client.StorageSettings;
 import io.berth.client.TenantInfo;
 import io.berth.client.TenantQuotas;
 import io.berth.client.WorkerInfo;
-import io.berth.code.CodeClient;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.events.EventClient;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -36,6 +38,7 @@ import io.berth.wire.KeyOrder;
 import io.berth.wire.Qualifier;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -43,21 +46,20 @@ import java.util.function.Supplier;
  * Sends an operator's requests to a cluster. Each method blocks until the response arrives, and
  * throws {@link Failure} on timeout or rejection. Not thread safe.
  */
-public class AdminSession implements AutoCloseable {
-    public static final String TOO_MANY_VERSIONS =
-            ("a function has at most %s versions and %s aliases,"
-                            + " which count toward the cluster's function limit: delete some")
-                    .formatted(Qualifier.MAX_VERSIONS, Qualifier.MAX_ALIASES);
-
-    public static final String PROVISIONED_TOO_HIGH =
-            "the provisioned sandboxes of all versions together would exceed the concurrency limit";
+public class AdminSession implements Admin, AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration REMOVAL_WAIT = Duration.ofSeconds(3);
 
     private final AdminClient client;
+    private final ClusterHandle cluster;
+    private final Duration timeout;
 
     /** The client may be null in tests that override the requests. */
-    protected AdminSession(final AdminClient client) {
+    public AdminSession(
+            final AdminClient client, final ClusterHandle cluster, final Duration timeout) {
+        this.cluster = cluster;
+        this.timeout = timeout;
         this.client = client;
     }
 
@@ -68,7 +70,40 @@ public class AdminSession implements AutoCloseable {
 
     /** Connects to a cluster. The timeout applies to each request. */
     public static AdminSession connect(final ClusterHandle cluster, final Duration timeout) {
-        return asking("connect", () -> new AdminSession(AdminClient.connect(cluster, timeout)));
+        return asking(
+                "connect",
+                () -> new AdminSession(AdminClient.connect(cluster, timeout), cluster, timeout));
+    }
+
+    /** Returns the cluster's catalog, which is usable while this session is open. */
+    public Catalog catalog(final Consumer<String> warnings) {
+        return new Catalog(
+                this,
+                cluster,
+                new EventSettings(new EventClient(cluster, timeout), REMOVAL_WAIT, warnings));
+    }
+
+    public SiteCatalog sites() {
+        return new SiteCatalog(catalog(warning -> {}).storage);
+    }
+
+    /** Splits {@code NAME:QUALIFIER}, unless a function of release 0.1 has that whole name. */
+    public FunctionName nameOf(final String tenant, final String name) {
+        final FunctionVersions owner = ownerOf(tenant, name);
+        return owner == null
+                ? new FunctionName(tenant, name)
+                : new FunctionName(tenant, owner.name())
+                        .withQualifier(owner.findQualified(name).name());
+    }
+
+    @Override
+    public <T> T ask(final Function<AdminClient, T> request) {
+        return ask("complete the request", request);
+    }
+
+    /** Deletes a function of a drill, which has no event settings. */
+    public void deleteFunction(final String tenant, final String name) {
+        order("delete function " + tenant + "/" + name, () -> client.deleteFunction(tenant, name));
     }
 
     /** Creates or changes a function. Returns its revision, which is new if sandboxes change. */
@@ -78,82 +113,6 @@ public class AdminSession implements AutoCloseable {
                         "create function " + settings.tenant() + "/" + settings.name(),
                         () -> client.createFunction(known(settings)))
                 .version();
-    }
-
-    /**
-     * Reads the revision on which {@link #deploy} is to depend. The function need not exist.
-     *
-     * @return null below feature level 2, and for a published version or an alias.
-     */
-    public FunctionVersions revisionOf(final String tenant, final String name) {
-        return asking("get the status", client::knowsBookings) && ownerOf(tenant, name) == null
-                ? asking("describe function", () -> client.versions().read(tenant, name))
-                : null;
-    }
-
-    /**
-     * Creates or changes a function. From feature level 3 on, this takes a single log entry.
-     *
-     * @param read the result of {@link #revisionOf}.
-     * @param options must not publish.
-     * @return false if the function has changed since it was read; nothing is changed then.
-     */
-    public boolean deploy(
-            final FunctionVersions read,
-            final FunctionSettings settings,
-            final DeployOptions options) {
-        final boolean isAtomic =
-                read != null
-                        && asking("get the status", client::featureLevel)
-                                >= DeployOptions.FEATURE_LEVEL;
-        if (read == null) {
-            createFunction(settings);
-        } else {
-            final String what = "create function " + settings.tenant() + "/" + settings.name();
-            final DeployOptions together = isAtomic ? options : DeployOptions.NONE;
-            final AdminReply reply =
-                    handovers()
-                            .ofFunction(
-                                    settings.tenant(),
-                                    settings.name(),
-                                    () ->
-                                            asking(
-                                                    what,
-                                                    () ->
-                                                            client.versions()
-                                                                    .deploy(
-                                                                            read, settings,
-                                                                            together)));
-            if (reply.reason() == RejectReason.ALREADY_EXISTS) {
-                return false;
-            }
-            check(what, reply);
-        }
-        if (!isAtomic) {
-            applySeparately(settings, options);
-        }
-        return true;
-    }
-
-    public Handovers handovers() {
-        return new Handovers(this::askForHandover);
-    }
-
-    private <T> T askForHandover(final Function<AdminClient, T> request) {
-        return ask("prepare the change", request);
-    }
-
-    private void applySeparately(final FunctionSettings settings, final DeployOptions options) {
-        try {
-            if (options.perSandbox() > 0) {
-                setPerSandbox(settings.tenant(), settings.name(), options.perSandbox());
-            }
-            if (options.bookings() != null) {
-                setBookings(settings.tenant(), settings.name(), options.bookings());
-            }
-        } catch (final Failure ex) {
-            throw new Failure(ex.getMessage() + "; its other settings were changed", ex);
-        }
     }
 
     /** Sets the number of concurrent calls per sandbox. */
@@ -174,26 +133,6 @@ public class AdminSession implements AutoCloseable {
         if (!asking("get the status", client::knowsBookings)) {
             throw new Failure(option + " needs feature level 2: see berth cluster status");
         }
-    }
-
-    /** Deletes a function, a version or an alias. */
-    public void deleteFunction(final String tenant, final String name) {
-        final String what = "delete function " + tenant + "/" + name;
-        final FunctionVersions owner = ownerOf(tenant, name);
-        if (owner == null) {
-            order(what, () -> client.deleteFunction(tenant, name));
-            return;
-        }
-        final Qualifier found = owner.findQualified(name);
-        final List<String> aliases = owner.aliasesOf(found.route().version());
-        if (!found.isAlias() && !aliases.isEmpty()) {
-            throw new Failure(
-                    "cannot "
-                            + what
-                            + ": first point these aliases elsewhere: "
-                            + String.join(", ", aliases));
-        }
-        changeVersions(what, versions -> versions.delete(owner, found));
     }
 
     public FunctionVersions versions(final String tenant, final String name) {
@@ -219,25 +158,6 @@ public class AdminSession implements AutoCloseable {
         }
         final FunctionVersions read = versions(tenant, base.settings().name());
         return read.findQualified(name) == null ? null : read;
-    }
-
-    /** Changes versions or aliases, and returns the newest version number. */
-    public int changeVersions(final String what, final Function<AdminVersions, AdminReply> change) {
-        final AdminReply reply = asking(what, () -> change.apply(client.versions()));
-        final String why =
-                switch (reply.reason()) {
-                    case ALREADY_EXISTS ->
-                            "the function was changed at the same time: check 'berth functions versions', then try again";
-                    case TOO_MANY_FUNCTIONS -> TOO_MANY_VERSIONS;
-                    case PROVISIONED_TOO_HIGH -> PROVISIONED_TOO_HIGH;
-                    case RESERVED_TOO_HIGH ->
-                            "its reserved concurrency is more than the tenant has left: lower it, or raise the tenant's limit with 'berth tenants set'";
-                    default -> null;
-                };
-        if (why != null) {
-            throw new Failure("cannot " + what + ": " + why);
-        }
-        return check(what, reply).version();
     }
 
     /** Rejects changes to a published version, with a clearer message than the cluster's. */
@@ -355,7 +275,7 @@ public class AdminSession implements AutoCloseable {
 
     /** Drains a worker. A zero deadline lets running calls finish. */
     public void drainWorker(final String worker, final Duration deadline) {
-        handovers()
+        new Handovers(this)
                 .ofAllFunctions(
                         () ->
                                 order(
@@ -381,7 +301,7 @@ public class AdminSession implements AutoCloseable {
 
     /** Drains all workers of a zone. A zero deadline lets running calls finish. */
     public void evacuateZone(final int zone, final Duration deadline) {
-        handovers()
+        new Handovers(this)
                 .ofAllFunctions(
                         () ->
                                 order(
@@ -445,18 +365,6 @@ public class AdminSession implements AutoCloseable {
     /** Sends any request. {@code what} completes the phrase "cannot …" in an error message. */
     public <T> T ask(final String what, final Function<AdminClient, T> request) {
         return asking(what, () -> request.apply(client));
-    }
-
-    /** Returns the storage of tenants' documents, which is usable while this session is open. */
-    public TenantStorage tenantStorage(final CodeClient nodes) {
-        return TenantStorage.of(
-                nodes,
-                new TenantStorage.Admin() {
-                    @Override
-                    public <T> T ask(final Function<AdminClient, T> request) {
-                        return AdminSession.this.ask("access the tenant's data", request);
-                    }
-                });
     }
 
     /** Returns only this tenant, or if it is null, the sorted names of all tenants. */

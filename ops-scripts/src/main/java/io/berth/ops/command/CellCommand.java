@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.Catalog;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.ReportText;
 import java.util.Map;
@@ -42,5 +43,9 @@ abstract class CellCommand extends ReportingCommand {
     final Map<String, Object> show(final Map<String, Object> report) {
         ReportText.print(report, out);
         return report;
+    }
+
+    Catalog catalog(final AdminSession cell) {
+        return cell.catalog(output::warn);
     }
 }

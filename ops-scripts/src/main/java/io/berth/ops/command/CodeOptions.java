@@ -1,7 +1,11 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.Catalog;
 import io.berth.catalog.DeclaredOptions;
+import io.berth.catalog.FunctionDefinition;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.FunctionSetting;
+import io.berth.ops.apps.Step;
 import io.berth.ops.code.EnvFile;
 import io.berth.ops.code.SandboxFlags;
 import java.nio.file.Files;
@@ -47,6 +51,12 @@ final class CodeOptions extends SettingOptions {
                     "Store the jar of --handler JAR#CLASS in the cluster, and run it in a separate process.")
     private Boolean isolated;
 
+    @Option(
+            names = "--dead-letter-queue",
+            paramLabel = "ARN",
+            description = "The SQS queue that gets the payload of each failed event; '' for none.")
+    private String deadLetterQueue;
+
     @Mixin private SandboxFlags sandbox;
 
     /** The variables read from pipes, cached because an update may be retried. */
@@ -58,11 +68,22 @@ final class CodeOptions extends SettingOptions {
     }
 
     /** Sets the runtime's version and the other sandbox options that were given. */
-    void applyTo(final DeclaredOptions options) {
+    void applyTo(final FunctionDefinition definition) {
+        final DeclaredOptions options = definition.options;
+        if (deadLetterQueue != null) {
+            FunctionSetting.DEAD_LETTER_QUEUE.set(definition.fields, deadLetterQueue.strip());
+        }
         if (runtime != null) {
             options.set(draft -> draft.runtimeName = FunctionRuntime.nameWithVersion(runtime));
         }
         sandbox.applyTo(options);
+    }
+
+    void checkDeadLetterQueue(final Catalog catalog, final String tenant) {
+        Step.run(
+                () ->
+                        catalog.events.checkDeadLetterQueue(
+                                tenant, given(deadLetterQueue, "").strip()));
     }
 
     /** Returns the names of the layers, or null if the option was not given. */

@@ -1,42 +1,34 @@
 package io.berth.ops.command;
 
-import io.berth.catalog.DeclaredOptions;
+import io.berth.catalog.Catalog;
 import io.berth.catalog.Deployment;
-import io.berth.catalog.WorkerLabels;
+import io.berth.catalog.FunctionDefinition;
 import io.berth.client.FunctionSettings;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.Manifest;
-import io.berth.code.RuntimeChoice;
-import io.berth.errors.Errors;
-import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.code.ClusterLayers;
 import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.LocalCode;
 import io.berth.ops.output.PlainText;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** A function's new settings and packed code, built from options. Closing deletes the pack. */
 final class FunctionChange implements AutoCloseable {
     private FunctionSettings wanted;
 
-    /** The new manifest without its sandbox options, or null if nothing needs to be stored. */
-    private Manifest manifest;
+    /** It is null if nothing needs to be stored. */
+    private FunctionDefinition definition;
 
     /** The new code, or null if the function keeps its archive. */
     private LocalCode local;
-
-    private DeclaredOptions declared;
 
     private final CodeOptions options;
     private final Output output;
@@ -79,8 +71,8 @@ final class FunctionChange implements AutoCloseable {
     }
 
     private void plan(final Path code, final String handler, final Manifest former) {
-        final Map<String, String> environment =
-                options.laidOn(former == null ? Map.of() : former.environment());
+        definition = new FunctionDefinition(wanted, former);
+        definition.environment = options.laidOn(definition.environment);
         Checks.check(
                 code == null || handler == null || !handler.contains("#"),
                 "with --code, --handler must name only the class, without JAR#");
@@ -88,8 +80,7 @@ final class FunctionChange implements AutoCloseable {
                 code == null || !code.toString().isEmpty(),
                 "the path of the code is empty: use '.' for the current directory");
         EntryPoint entry = entryPoint(handler, former);
-        declared = new DeclaredOptions(wanted.name(), former);
-        options.applyTo(declared);
+        options.applyTo(definition);
         if (code != null) {
             local = LocalCode.of(code, entry, hasLayers(), this::note);
         } else if (wanted.kind() == SandboxKind.HANDLER) {
@@ -107,21 +98,17 @@ final class FunctionChange implements AutoCloseable {
         }
         if (local != null) {
             entry = local.entry();
-            declared.deployNewCode();
+            definition.upload(local.archive());
         }
-        manifest =
-                new Manifest(
-                        wanted.tenant(),
-                        entry.runtime(),
-                        local == null ? former.archive() : local.archive().digest(),
-                        local == null ? former.archiveBytes() : local.archive().bytes(),
-                        entry.handler(),
-                        environment,
-                        former == null ? Map.of() : former.attributes());
+        definition.runtime = entry.runtime();
+        definition.handler = entry.handler();
+        definition.manifest(); // This rejects invalid settings before a cluster is needed.
     }
 
     private boolean hasLayers() {
-        return !(options.layers() == null ? declared.declared().layers() : options.layers())
+        return !(options.layers() == null
+                        ? definition.options.declared().layers()
+                        : options.layers())
                 .isEmpty();
     }
 
@@ -134,49 +121,25 @@ final class FunctionChange implements AutoCloseable {
     }
 
     /** Uploads any new code to the nodes, and returns the settings that refer to it. */
-    FunctionSettings store(final AdminSession cell, final ConnectOptions connection) {
-        if (manifest == null) {
+    FunctionSettings store(final AdminSession cell) {
+        if (definition == null) {
             return wanted;
         }
         cell.checkBookings("a function in a process");
-        try {
-            if (options.layers() != null) {
-                final List<Layer> layers =
-                        new ClusterLayers(cell, connection.code())
-                                .resolve(
-                                        wanted.tenant(),
-                                        options.layers(),
-                                        declared.declared().layers());
-                declared.set(draft -> draft.layers = layers);
-            }
-            declared.warnings().forEach(this::warn);
-            final Manifest complete = declared.applyTo(manifest);
-            final RuntimeChoice choice =
-                    WorkerLabels.choose(connection.anyNode(), wanted, complete, this::warn);
-            final FunctionSettings stored =
-                    Deployment.store(
-                            connection.code(),
-                            wanted,
-                            complete,
-                            local == null ? null : local.archive(),
-                            choice);
-            output.out()
-                    .println(
-                            PlainText.printable(
-                                    "stored %s kB of code, for %s"
-                                            .formatted(
-                                                    PlainText.number(manifest.archiveBytes() / 1e3),
-                                                    EntryPoint.optionsOf(complete))));
-            return stored;
-        } catch (final BadCode ex) {
-            throw new UserError(ex.getMessage(), ex);
-        } catch (final IOException ex) {
-            throw new Failure(Errors.reason(ex), ex);
+        final Catalog catalog = cell.catalog(output::warn);
+        options.checkDeadLetterQueue(catalog, wanted.tenant());
+        if (options.layers() != null) {
+            final List<Layer> current = definition.options.declared().layers();
+            final List<Layer> layers =
+                    catalog.layers(all -> all.resolve(wanted.tenant(), options.layers(), current));
+            definition.options.set(draft -> draft.layers = layers);
         }
-    }
-
-    private void warn(final String warning) {
-        output.tell("warning: " + warning);
+        final FunctionSettings stored = definition.store(catalog, output::warn);
+        final Manifest manifest = definition.manifest();
+        final String size = PlainText.number(manifest.archiveBytes() / 1e3);
+        final String entry = PlainText.printable(EntryPoint.optionsOf(manifest));
+        output.out().printf("stored %s kB of code, for %s%n", size, entry);
+        return stored;
     }
 
     private void note(final String line) {

@@ -1,9 +1,9 @@
 package io.berth.ops.command;
 
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.FunctionSettings;
-import io.berth.client.FunctionVersions;
-import io.berth.front.control.StoredRecursion;
-import io.berth.front.invoke.RecursionPolicies.Policy;
 import io.berth.ops.cell.AdminSession;
 import io.berth.wire.TraceHeader;
 import java.util.Locale;
@@ -44,25 +44,19 @@ final class FunctionRecursionCommand extends CellCommand implements ChangesCell 
         Checks.check(
                 cell.ownerOf(function.tenant(), function.name()) == null,
                 "the setting applies to all versions: give the function's name without a version or alias");
-        final FunctionVersions read = cell.versions(function.tenant(), function.name());
+        final FunctionName name = new FunctionName(function.tenant(), function.name());
         final FunctionSettings latest =
-                cell.describeFunction(read.tenant(), read.name()).settings();
-        final StoredRecursion stored =
-                FunctionUrls.onNodes(
-                        "read the setting", () -> new StoredRecursion(connection.code(), read));
+                cell.describeFunction(name.tenant(), name.name()).settings();
+        final Catalog catalog = catalog(cell);
         if (setting != null) {
-            final String what = "store the setting";
-            final FunctionVersions edited =
-                    FunctionUrls.onNodes(
-                            what, () -> stored.store(setting.equalsIgnoreCase("allow")));
-            cell.changeVersions(what, versions -> versions.setDocument(edited));
+            catalog.edit(name, stored -> stored.allowRecursion(setting.equalsIgnoreCase("allow")));
         }
-        final Policy policy = FunctionUrls.onNodes("read the setting", () -> stored.policy(latest));
+        final Recursion policy = catalog.read(name).recursion(() -> catalog.files.manifest(latest));
         out.println("recursive loops of " + function.title() + " are " + meaning(policy));
-        return Map.of("recursiveLoop", policy == Policy.TERMINATE ? "Terminate" : "Allow");
+        return Map.of("recursiveLoop", policy == Recursion.TERMINATE ? "Terminate" : "Allow");
     }
 
-    private static String meaning(final Policy policy) {
+    private static String meaning(final Recursion policy) {
         return switch (policy) {
             case TERMINATE -> "stopped after about " + TraceHeader.MAX_RUNS + " runs";
             case ALLOW -> "allowed";

@@ -1,10 +1,13 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.Catalog;
 import io.berth.client.FunctionInfo;
+import io.berth.code.FunctionSetting;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
+import io.berth.errors.Failure;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ReportText;
@@ -16,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Formats the JSON report of a function as text. */
@@ -90,7 +92,10 @@ final class FunctionText {
                         .formatted(
                                 report.get("tenant"), report.get("name"), report.get("version")));
         out.printf("%nCode%n");
-        Stream.concat(CODE.stream(), MANIFEST.stream())
+        Stream.concat(
+                        Stream.concat(CODE.stream(), MANIFEST.stream()),
+                        Stream.of(FunctionSetting.values())
+                                .map(one -> new Field(one.jsonKey, one.label)))
                 .filter(field -> !"".equals(report.get(field.key)))
                 .forEach(field -> row(field, report, out));
         out.printf("%nLimits%n");
@@ -132,15 +137,9 @@ final class FunctionText {
         }
     }
 
-    /**
-     * Returns a line for each setting that differs, or "nothing changed".
-     *
-     * @param manifests returns null if the manifest of a function cannot be read.
-     */
+    /** Returns a line for each setting that differs, or "nothing changed". */
     static List<String> changes(
-            final FunctionInfo before,
-            final FunctionInfo after,
-            final Function<FunctionInfo, Manifest> manifests) {
+            final FunctionInfo before, final FunctionInfo after, final Catalog catalog) {
         final Map<String, Object> was = Reports.of(before);
         final Map<String, Object> is = Reports.of(after);
         final boolean areProcesses =
@@ -153,7 +152,8 @@ final class FunctionText {
                         field ->
                                 areProcesses && "code".equals(field.key)
                                         ? changedParts(
-                                                manifests.apply(before), manifests.apply(after))
+                                                manifestIfReadable(catalog, before),
+                                                manifestIfReadable(catalog, after))
                                         : "%s is %s, was %s"
                                                 .formatted(
                                                         field.label,
@@ -179,6 +179,9 @@ final class FunctionText {
             parts.add("handler");
         }
         parts.addAll(changedOptions(before.options(), after.options()));
+        Stream.of(FunctionSetting.values())
+                .filter(setting -> !setting.in(before).equals(setting.in(after)))
+                .forEach(setting -> parts.add(setting.label));
         Stream.concat(before.environment().keySet().stream(), after.environment().keySet().stream())
                 .distinct()
                 .sorted()
@@ -229,5 +232,13 @@ final class FunctionText {
                     text.matches("[0-9a-f]{64}") ? text.substring(0, DIGEST_DIGITS) : text;
             default -> text;
         };
+    }
+
+    private static Manifest manifestIfReadable(final Catalog catalog, final FunctionInfo function) {
+        try {
+            return catalog.files.manifestUnlessLost(function.settings());
+        } catch (final Failure ex) {
+            return null;
+        }
     }
 }

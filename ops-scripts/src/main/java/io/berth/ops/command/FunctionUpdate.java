@@ -1,11 +1,13 @@
 package io.berth.ops.command;
 
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.Change;
 import io.berth.catalog.Deployment;
+import io.berth.client.AdminClient;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.client.FunctionVersions;
-import io.berth.code.Manifest;
 import io.berth.errors.Failure;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
@@ -15,27 +17,25 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
 import java.io.PrintStream;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Changes a function for {@code create}, {@code set} and {@code run}, and reports what changed. If
  * somebody else changes the function meanwhile, the update starts again from the new state.
  */
 final class FunctionUpdate {
-    private static final int MAX_ATTEMPTS = 10;
 
     private final AdminSession cell;
     private final FunctionSettingsOptions given;
-    private final Function<FunctionInfo, Manifest> manifests;
+    private final Catalog catalog;
     private final Output output;
 
-    /** {@code manifests} returns null if a function's manifest cannot be read. */
     FunctionUpdate(
-            final AdminSession cell,
-            final FunctionSettingsOptions given,
-            final Function<FunctionInfo, Manifest> manifests,
-            final Output output) {
-        this.manifests = manifests;
+            final AdminSession cell, final FunctionSettingsOptions given, final Output output) {
+
+        catalog = cell.catalog(output::warn);
         this.cell = cell;
         this.given = given;
         this.output = output;
@@ -83,26 +83,29 @@ final class FunctionUpdate {
             final String name,
             final boolean keepsOthers,
             final Function<FunctionInfo, FunctionSettings> plan) {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            // The revision is read first, so it is never newer than the settings.
-            final FunctionVersions read = cell.revisionOf(tenant, name);
-            final FunctionInfo before =
-                    keepsOthers
-                            ? cell.describeFunction(tenant, name)
-                            : cell.findFunction(tenant, name);
-            final FunctionSettings wanted = plan.apply(before);
-            final DeployOptions options = options(before, keepsOthers);
-            if (read == null && !options.equals(DeployOptions.NONE)) {
+        final AtomicReference<FunctionInfo> before = new AtomicReference<>();
+        final Supplier<Change.Deploy> deployment =
+                () -> {
+                    before.set(
+                            keepsOthers
+                                    ? cell.describeFunction(tenant, name)
+                                    : cell.findFunction(tenant, name));
+                    return new Change.Deploy(
+                            plan.apply(before.get()), options(before.get(), keepsOthers));
+                };
+        if (cell.ask(AdminClient::knowsBookings) && cell.ownerOf(tenant, name) == null) {
+            catalog.change(new FunctionName(tenant, name), read -> deployment.get());
+        } else {
+            // A published version, like any function at feature level 1, has no revision to
+            // compare.
+            final Change.Deploy deploy = deployment.get();
+            if (!deploy.options().equals(DeployOptions.NONE)) {
                 throw new Failure(
                         "a published version takes only 'set --provisioned': change its function, and publish again");
             }
-            if (cell.deploy(read, wanted, options)) {
-                return report(before, wanted);
-            }
+            cell.createFunction(deploy.settings());
         }
-        throw new Failure(
-                "cannot change function %s/%s: it keeps being changed concurrently; try again"
-                        .formatted(tenant, name));
+        return report(before.get(), cell.describeFunction(tenant, name));
     }
 
     private DeployOptions options(final FunctionInfo before, final boolean keepsOthers) {
@@ -119,9 +122,9 @@ final class FunctionUpdate {
                 false);
     }
 
-    private Map<String, Object> report(final FunctionInfo before, final FunctionSettings wanted) {
+    private Map<String, Object> report(final FunctionInfo before, final FunctionInfo now) {
         final PrintStream out = output.out();
-        final FunctionInfo now = cell.describeFunction(wanted.tenant(), wanted.name());
+        final FunctionSettings wanted = now.settings();
         out.println(
                 "function %s/%s is at revision %s"
                         .formatted(wanted.tenant(), wanted.name(), now.version()));
@@ -130,7 +133,7 @@ final class FunctionUpdate {
                     "the jar cannot be read on this host, so changes to its content are not detected: give new code a new path");
         }
         if (before != null) {
-            FunctionText.changes(before, now, manifests).forEach(out::println);
+            FunctionText.changes(before, now, catalog).forEach(out::println);
         }
         return Reports.of(now);
     }

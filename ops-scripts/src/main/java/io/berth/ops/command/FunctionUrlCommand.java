@@ -1,6 +1,6 @@
 package io.berth.ops.command;
 
-import io.berth.client.FunctionVersions;
+import io.berth.aws.FunctionName;
 import io.berth.ops.cell.AdminSession;
 import java.util.Locale;
 import java.util.Map;
@@ -63,23 +63,14 @@ final class FunctionUrlCommand extends CellCommand implements ChangesCell {
     Map<String, ?> ask(final AdminSession cell) {
         function.resolve(cell);
         cell.checkBookings("a function URL");
-        final FunctionVersions owner = cell.ownerOf(function.tenant(), function.name());
-        final String alias = owner == null ? null : owner.findQualified(function.name()).name();
-        final FunctionUrls urls =
-                new FunctionUrls(
-                        connection,
-                        owner == null ? cell.versions(function.tenant(), function.name()) : owner,
-                        endpoint);
+        final FunctionName name = cell.nameOf(function.tenant(), function.name());
+        cell.describeFunction(name.tenant(), name.name());
+        final FunctionUrls urls = new FunctionUrls(connection, catalog(cell), name, endpoint);
         if (!delete) {
             return urls.ensure(
-                    cell,
-                    alias,
-                    auth == null ? null : "none".equalsIgnoreCase(auth),
-                    addsHost,
-                    hosts,
-                    output);
+                    auth == null ? null : "none".equalsIgnoreCase(auth), addsHost, hosts, output);
         }
-        final boolean existed = urls.delete(cell, alias);
+        final boolean existed = urls.delete();
         out.println((existed ? "deleted the URL of " : "there is no URL for ") + function.title());
         return Map.of("deleted", existed);
     }

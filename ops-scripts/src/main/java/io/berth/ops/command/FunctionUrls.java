@@ -1,28 +1,34 @@
 package io.berth.ops.command;
 
-import io.berth.client.FunctionVersions;
-import io.berth.errors.Failure;
-import io.berth.front.control.StoredUrl;
-import io.berth.front.http.LambdaError;
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredUrl;
 import io.berth.ops.Output;
-import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.wire.Qualifier;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Reads, creates and deletes the URLs of one function and of its aliases. */
 final class FunctionUrls {
     private final ConnectOptions connection;
-    private final FunctionVersions read;
+    private final Catalog catalog;
+    private final FunctionName name;
     private final String frontEnd;
 
     /** {@code endpoint} is a front end's address; null selects the local cluster's, if any. */
     FunctionUrls(
-            final ConnectOptions connection, final FunctionVersions read, final String endpoint) {
+            final ConnectOptions connection,
+            final Catalog catalog,
+            final FunctionName name,
+            final String endpoint) {
         this.connection = connection;
-        this.read = read;
+        this.catalog = catalog;
+        this.name = name;
+        Checks.check(
+                name.qualifier() == null || Qualifier.isAlias(name.qualifier()),
+                "a published version cannot have a URL: point an alias at it with 'berth functions alias'");
         final LocalCluster local = connection.localCluster();
         if (endpoint != null) {
             frontEnd = endpoint.strip().replaceFirst("/+$", "");
@@ -36,23 +42,13 @@ final class FunctionUrls {
 
     /** Maps NAME or NAME:ALIAS to a line with its URL and who can call it. */
     Map<String, String> describe() {
-        final StoredUrl own = find(null);
-        final Map<String, StoredUrl> all = new LinkedHashMap<>(Map.of(read.name(), own));
-        read.aliases()
-                .forEach(alias -> all.put(read.name() + ':' + alias.name(), own.of(alias.name())));
         final Map<String, String> texts = new LinkedHashMap<>();
-        all.forEach(
-                (name, url) -> {
-                    if (url.exists()) {
-                        texts.put(
-                                name,
-                                frontEnd
-                                        + url.path()
-                                        + (url.isPublic()
-                                                ? " (public)"
-                                                : " (needs an access key)"));
-                    }
-                });
+        for (final StoredFunction one : catalog.read(name).withAliases()) {
+            if (one.url().exists()) {
+                final String access = one.url().isPublic() ? " (public)" : " (needs an access key)";
+                texts.put(one.name().inCluster(), frontEnd + one.url().path() + access);
+            }
+        }
         return texts;
     }
 
@@ -63,39 +59,31 @@ final class FunctionUrls {
      *     on a local cluster, which listens on loopback.
      */
     Map<String, Object> ensure(
-            final AdminSession cell,
-            final String alias,
             final Boolean isPublic,
             final boolean addsHost,
             final HostOptions hosts,
             final Output output) {
         Checks.check(
-                read.name().matches("[\\w.-]+"),
+                name.name().matches("[\\w.-]+"),
                 "a function with a URL needs a name of letters, digits, '.', '-' and '_'");
         hosts.check(connection, output);
-        final StoredUrl url = find(alias);
-        final boolean setsAuth = !url.exists() || isPublic != null && isPublic != url.isPublic();
-        if (setsAuth) {
-            url.set(isPublic == null ? connection.localCluster() != null : isPublic);
-        }
-        if (addsHost) {
-            url.addHost();
-        }
-        if (setsAuth || addsHost) {
-            save(cell, "set the URL", url);
+        StoredUrl url = catalog.read(name).url();
+        if (!url.exists() || isPublic != null && isPublic != url.isPublic() || addsHost) {
+            catalog.edit(name, function -> set(function.url(), isPublic, addsHost));
+            url = catalog.read(name).url();
         }
         output.out().println(frontEnd + url.path());
         output.tell(
                 url.isPublic()
                         ? "This URL is public: anyone who has it and can reach a front end can invoke the function. 'berth functions url --auth iam' restricts it."
                         : "Requests to this URL must be signed with an access key of tenant "
-                                + read.tenant()
+                                + name.tenant()
                                 + ".");
         if (frontEnd.isEmpty()) {
             output.tell(
                     "This is only the URL's path: put the address of a front end before it, or give 'berth functions url' --endpoint-url.");
         }
-        final String hostUrl = hosts.urlOf(connection, read.tenant(), url.label());
+        final String hostUrl = hosts.urlOf(connection, name.tenant(), url.label());
         output.tell(
                 url.isSecret()
                         ? "To serve it at "
@@ -110,40 +98,21 @@ final class FunctionUrls {
         return report;
     }
 
+    private void set(final StoredUrl url, final Boolean isPublic, final boolean addsHost) {
+        if (!url.exists() || isPublic != null) {
+            url.setPublic(isPublic == null ? connection.localCluster() != null : isPublic);
+        }
+        if (addsHost) {
+            url.addHost();
+        }
+    }
+
     /** Returns false if there was no URL. */
-    boolean delete(final AdminSession cell, final String alias) {
-        final StoredUrl url = find(alias);
-        if (!url.exists()) {
-            return false;
+    boolean delete() {
+        final boolean exists = catalog.read(name).url().exists();
+        if (exists) {
+            catalog.edit(name, function -> function.url().delete());
         }
-        url.delete();
-        save(cell, "delete the URL", url);
-        return true;
-    }
-
-    private StoredUrl find(final String alias) {
-        Checks.check(
-                alias == null || Qualifier.isAlias(alias),
-                "a published version cannot have a URL: point an alias at it with 'berth functions alias'");
-        return onNodes("read the URL", () -> new StoredUrl(connection.code(), read).of(alias));
-    }
-
-    private static void save(final AdminSession cell, final String what, final StoredUrl url) {
-        final FunctionVersions edited = onNodes(what, url::store);
-        cell.changeVersions(what, versions -> versions.setDocument(edited));
-    }
-
-    /** Reads or stores a function's notes with the front end's code, and rewords its errors. */
-    static <T> T onNodes(final String what, final Supplier<T> access) {
-        try {
-            return access.get();
-        } catch (final LambdaError ex) {
-            throw new Failure(
-                    "cannot "
-                            + what
-                            + ": "
-                            + ex.getMessage().replaceFirst("^The front end [^:]*: ", ""),
-                    ex);
-        }
+        return exists;
     }
 }

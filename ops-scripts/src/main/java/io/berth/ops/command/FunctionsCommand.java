@@ -1,12 +1,12 @@
 package io.berth.ops.command;
 
+import io.berth.aws.FunctionName;
 import io.berth.catalog.DeclaredOptions;
-import io.berth.catalog.SiteCatalog;
 import io.berth.client.ExplainedCall;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.code.BadCode;
+import io.berth.code.FunctionSetting;
 import io.berth.code.Manifest;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
@@ -16,7 +16,6 @@ import io.berth.errors.Failure;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
-import io.berth.ops.events.ConfigCleanup;
 import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.ops.routes.DanglingRoutes;
@@ -31,7 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -121,8 +119,8 @@ public final class FunctionsCommand {
             settings.checkLevel(cell);
             function.warnOfNewMeaning(cell, output);
             final Map<String, Object> report =
-                    new FunctionUpdate(cell, settings, manifests(connection), output)
-                            .create(change.store(cell, connection), hasNoCode() && !synthetic);
+                    new FunctionUpdate(cell, settings, output)
+                            .create(change.store(cell), hasNoCode() && !synthetic);
             if (hasNoCode() && !SandboxKind.SYNTHETIC.name().equals(report.get("kind"))) {
                 output.tell(
                         "berth: the function keeps its code, handler and environment; --code or --synthetic replaces them");
@@ -163,7 +161,7 @@ public final class FunctionsCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             function.resolve(cell);
-            return new FunctionUpdate(cell, settings, manifests(connection), output)
+            return new FunctionUpdate(cell, settings, output)
                     .set(function.tenant(), function.name(), before -> store(cell, before));
         }
 
@@ -175,9 +173,9 @@ public final class FunctionsCommand {
                             settings,
                             process,
                             code,
-                            () -> manifestOf(before, connection),
+                            () -> catalog(cell).files.manifest(before.settings()),
                             output)) {
-                return change.store(cell, connection);
+                return change.store(cell);
             }
         }
     }
@@ -275,7 +273,7 @@ public final class FunctionsCommand {
         Map<String, ?> ask(final AdminSession cell) {
             function.resolve(cell);
             final FunctionInfo found = cell.describeFunction(function.tenant(), function.name());
-            final Map<String, Object> report = withManifest(found);
+            final Map<String, Object> report = withManifest(cell, found);
             final RejectReason cause = waitCause(cell, found);
             if (cause != RejectReason.NONE) {
                 report.put("queuedFor", cause.name());
@@ -338,7 +336,13 @@ public final class FunctionsCommand {
                                             "alias " + alias.name(),
                                             "version " + VersionText.of(alias.route()),
                                             out));
-            final Map<String, String> urls = new FunctionUrls(connection, read, null).describe();
+            final Map<String, String> urls =
+                    new FunctionUrls(
+                                    connection,
+                                    catalog(cell),
+                                    new FunctionName(read.tenant(), read.name()),
+                                    null)
+                            .describe();
             out.printf("%nURLs%n");
             urls.forEach((name, url) -> FunctionText.row(name, url, out));
             if (urls.isEmpty()) {
@@ -361,11 +365,12 @@ public final class FunctionsCommand {
         }
 
         /** Adds the manifest if it can be read, which needs TCP and an owner's rights. */
-        private Map<String, Object> withManifest(final FunctionInfo found) {
+        private Map<String, Object> withManifest(
+                final AdminSession cell, final FunctionInfo found) {
             final Map<String, Object> report = Reports.of(found);
             if (found.settings().kind() == SandboxKind.PROCESS) {
                 try {
-                    final Manifest manifest = manifestOf(found, connection);
+                    final Manifest manifest = catalog(cell).files.manifest(found.settings());
                     report.put("runtime", manifest.runtime().text());
                     report.put("handler", manifest.handler());
                     report.put("archive", manifest.archive());
@@ -373,12 +378,22 @@ public final class FunctionsCommand {
                     final Map<String, String> environment = new TreeMap<>(manifest.environment());
                     environment.replaceAll((name, value) -> showsValues ? value : "***");
                     report.put("environment", environment);
+                    for (final FunctionSetting setting : FunctionSetting.values()) {
+                        report.put(setting.jsonKey, setting.in(manifest));
+                    }
+                    if (function.name().contains(":")) {
+                        report.put(
+                                FunctionSetting.DEAD_LETTER_QUEUE.jsonKey,
+                                catalog(cell)
+                                        .deadLetterQueue(
+                                                cell.nameOf(function.tenant(), function.name())));
+                    }
                     final DeclaredOptions options =
                             new DeclaredOptions(found.settings().name(), manifest);
                     FunctionText.addOptions(options.declared(), report);
                     options.warnings().forEach(warning -> output.tell("warning: " + warning));
                 } catch (final Failure ex) {
-                    output.err().println("berth: " + ex.getMessage());
+                    output.tell("berth: cannot read handler and environment: " + ex.getMessage());
                 }
             }
             return report;
@@ -400,37 +415,10 @@ public final class FunctionsCommand {
             nameCell(connection.name());
             try (AdminSession cell = connection.connect()) {
                 function.resolve(cell);
-                cell.deleteFunction(function.tenant(), function.name());
+                cell.catalog(output::warn).delete(cell.nameOf(function.tenant(), function.name()));
                 out.println("function " + function.title() + " is deleted");
-                DanglingRoutes.warn(
-                        new SiteCatalog(cell.tenantStorage(connection.code())),
-                        function.tenant(),
-                        function.name(),
-                        output);
+                DanglingRoutes.warn(cell.sites(), function.tenant(), function.name(), output);
             }
-            ConfigCleanup.run(connection.handle(), function.tenant(), function.name(), output);
-        }
-    }
-
-    /** Returns a manifest lookup for change reports. It yields null if a manifest is unreadable. */
-    static Function<FunctionInfo, Manifest> manifests(final ConnectOptions connection) {
-        return function -> {
-            try {
-                return manifestOf(function, connection);
-            } catch (final Failure ex) {
-                return null;
-            }
-        };
-    }
-
-    private static Manifest manifestOf(
-            final FunctionInfo function, final ConnectOptions connection) {
-        try {
-            return connection
-                    .code()
-                    .manifest(function.settings().tenant(), function.settings().code());
-        } catch (final IOException | BadCode ex) {
-            throw new Failure("cannot read handler and environment: " + Errors.reason(ex), ex);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.catalog.AliasEditor;
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionVersions;
 import io.berth.errors.Failure;
@@ -158,8 +159,8 @@ final class RolloutCommand extends ReportingCommand {
                                     ? ": give its name without an alias or version"
                                     : ""));
         }
-        VersionCommands.find(read, Qualifier.nameOf(newVersion));
-        final Route route = VersionCommands.find(read, alias).route();
+        AliasEditor.find(read, Qualifier.nameOf(newVersion));
+        final Route route = AliasEditor.find(read, alias).route();
         if (route.version() == 0 || route.secondVersion() != 0 && !route.names(newVersion)) {
             throw new Failure(
                     VersionText.line(read, alias)

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.aws.FunctionName;
 import io.berth.client.FunctionSettings;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
@@ -193,17 +194,17 @@ public final class RunCommand extends ReportingCommand {
             startWhatIsMissing();
             try (AdminSession cell = connection.connect()) {
                 settings.checkLevel(cell);
-                wanted = change.store(cell, connection);
+                wanted = change.store(cell);
                 function.warnOfNewMeaning(cell, output);
-                new FunctionUpdate(cell, settings, FunctionsCommand.manifests(connection), aside)
-                        .create(wanted, false);
+                new FunctionUpdate(cell, settings, aside).create(wanted, false);
                 if (url) {
                     writeJson(
                             new FunctionUrls(
                                             connection,
-                                            cell.versions(function.tenant(), function.name()),
+                                            cell.catalog(output::warn),
+                                            new FunctionName(function.tenant(), function.name()),
                                             null)
-                                    .ensure(cell, null, null, false, new HostOptions(), output));
+                                    .ensure(null, false, new HostOptions(), output));
                     return;
                 }
             }

@@ -1,12 +1,13 @@
 package io.berth.ops.command;
 
-import io.berth.client.AdminException;
-import io.berth.client.AdminReply;
-import io.berth.client.AdminVersions;
+import static io.berth.catalog.AliasEditor.find;
+
+import io.berth.aws.FunctionName;
+import io.berth.catalog.AliasEditor;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.Change;
 import io.berth.client.FunctionInfo;
-import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
-import io.berth.client.TenantInfo;
 import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.output.TextTable;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
 
 /** {@code berth functions publish}, {@code versions}, {@code alias} and {@code rollback}. */
 final class VersionCommands {
-    private static final int MAX_PROVISIONED = 1_000_000;
 
     private VersionCommands() {}
 
@@ -59,14 +58,10 @@ final class VersionCommands {
         Map<String, ?> ask(final AdminSession cell) {
             function.resolve(cell);
             final FunctionVersions before = read(cell, function);
-            if (alias != null) {
-                checkRoomForAlias(cell, before, alias);
-            }
             final int version =
-                    cell.changeVersions("publish " + title(before), it -> it.publish(before));
-            if (alias != null) {
-                pointAt(cell, version, version == before.nextVersion());
-            }
+                    alias == null
+                            ? catalog(cell).apply(before, Change.PUBLISH)
+                            : aliases(catalog(cell), before).publishAs(before, alias);
             out.println(
                     title(before)
                             + (version == before.nextVersion()
@@ -84,21 +79,6 @@ final class VersionCommands {
             final Map<String, Object> report = VersionText.report(read(cell, function));
             report.put("published", version);
             return report;
-        }
-
-        /** Points the alias at the version. If the cluster rejects that, deletes a new version. */
-        private void pointAt(final AdminSession cell, final int version, final boolean isNew) {
-            final FunctionVersions read = read(cell, function);
-            final Runnable step = () -> point(cell, read, alias, Route.to(version));
-            if (isNew) {
-                finishOrUndo(
-                        cell,
-                        step,
-                        read.nameOf(version) + " was published",
-                        it -> it.delete(read, find(read, Qualifier.nameOf(version))));
-            } else {
-                step.run();
-            }
         }
     }
 
@@ -157,92 +137,19 @@ final class VersionCommands {
         @Override
         void check() {
             VersionText.checkAlias(alias);
-            Checks.range("--provisioned", provisioned, 0, MAX_PROVISIONED);
+            Checks.range("--provisioned", provisioned, 0, AliasEditor.MAX_PROVISIONED);
             route = versions == null ? null : VersionText.route(versions);
         }
 
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             function.resolve(cell);
-            if (route != null && provisioned != null) {
-                changeBoth(cell, read(cell, function));
-            } else if (route != null) {
-                point(cell, read(cell, function), alias, route);
-            } else if (provisioned != null) {
-                provision(cell, read(cell, function));
+            if (route != null || provisioned != null) {
+                aliases(catalog(cell), read(cell, function)).set(alias, route, provisioned);
             }
             final FunctionVersions after = read(cell, function);
             out.println(VersionText.line(after, find(after, alias).name()));
             return VersionText.report(after);
-        }
-
-        private void changeBoth(final AdminSession cell, final FunctionVersions before) {
-            checkBothSteps(cell, before);
-            final Qualifier former = before.find(alias);
-            if (provisioned > 0) {
-                point(cell, before, alias, route);
-                final FunctionVersions read = read(cell, function);
-                finishOrUndo(
-                        cell,
-                        () -> provision(cell, read),
-                        "the alias was set",
-                        it ->
-                                former == null
-                                        ? it.delete(read, find(read, alias))
-                                        : it.setAlias(read, alias, former.route()));
-            } else if (former == null || former.provisioned() == 0) {
-                point(cell, before, alias, route);
-            } else {
-                // Deprovision first: an alias with provisioned sandboxes cannot point at $LATEST.
-                provision(cell, before);
-                final FunctionVersions read = read(cell, function);
-                finishOrUndo(
-                        cell,
-                        () -> point(cell, read, alias, route),
-                        "its provisioned sandboxes were removed",
-                        it -> it.provision(read, find(read, alias), former.provisioned()));
-            }
-        }
-
-        /** Validates both the route and the provisioning before either change is made. */
-        private void checkBothSteps(final AdminSession cell, final FunctionVersions read) {
-            checkRoute(read, route);
-            checkProvisioned(route, provisioned);
-            final int more =
-                    provisioned - (read.find(alias) == null ? 0 : read.find(alias).provisioned());
-            final long all =
-                    more + read.qualifiers().stream().mapToLong(Qualifier::provisioned).sum();
-            if (more > 0 && all > Math.min(MAX_PROVISIONED, concurrencyLimit(cell, read))) {
-                throw new Failure(
-                        "cannot provision "
-                                + alias
-                                + ", which goes to "
-                                + VersionText.of(route)
-                                + ": "
-                                + AdminSession.PROVISIONED_TOO_HIGH);
-            }
-        }
-
-        private static long concurrencyLimit(final AdminSession cell, final FunctionVersions read) {
-            final long reserved =
-                    cell.describeFunction(read.tenant(), read.name())
-                            .settings()
-                            .reservedConcurrency();
-            return reserved != FunctionSettings.NONE_RESERVED
-                    ? reserved
-                    : cell.listTenants().stream()
-                            .filter(tenant -> tenant.name().equals(read.tenant()))
-                            .mapToLong(TenantInfo::concurrencyLimit)
-                            .findFirst()
-                            .orElse(Long.MAX_VALUE);
-        }
-
-        private void provision(final AdminSession cell, final FunctionVersions read) {
-            final Qualifier found = find(read, alias);
-            checkProvisioned(found.route(), provisioned);
-            cell.changeVersions(
-                    "provision " + alias + ", which goes to " + VersionText.of(found.route()),
-                    it -> it.provision(read, found, provisioned));
         }
     }
 
@@ -304,10 +211,9 @@ final class VersionCommands {
             if (!what.isAlias()) {
                 redeploy(cell, read, to == null ? what : find(read, to.toString()));
             } else if (to == null) {
-                cell.handovers().beforeRollback(read, what);
-                cell.changeVersions("roll back " + what.name(), it -> it.rollBack(read, what));
+                catalog(cell).apply(read, new Change.RollBack(what));
             } else {
-                point(cell, read, what.name(), Route.to(to));
+                aliases(catalog(cell), read).set(what.name(), Route.to(to), null);
             }
             final FunctionVersions after = cell.versions(read.tenant(), read.name());
             if (what.isAlias()) {
@@ -325,14 +231,7 @@ final class VersionCommands {
                                     .settings()
                                     .code());
             final FunctionInfo before = cell.describeFunction(read.tenant(), read.name());
-            cell.handovers()
-                    .ofFunction(
-                            read.tenant(),
-                            read.name(),
-                            () ->
-                                    cell.changeVersions(
-                                            "roll back " + title(read),
-                                            it -> it.rollBack(read, target)));
+            catalog(cell).apply(read, new Change.RollBack(target));
             out.println(
                     title(read)
                             + " is rolled back to "
@@ -340,7 +239,7 @@ final class VersionCommands {
             FunctionText.changes(
                             before,
                             cell.describeFunction(read.tenant(), read.name()),
-                            FunctionsCommand.manifests(connection))
+                            catalog(cell))
                     .forEach(out::println);
         }
 
@@ -361,94 +260,15 @@ final class VersionCommands {
         }
     }
 
-    /**
-     * Runs a command's second step, and undoes the first if the second is rejected. If the second
-     * times out or the function was changed concurrently, the first stays and the error says so.
-     *
-     * @param undo must be conditional on the revision that was read after the first step.
-     */
-    private static void finishOrUndo(
-            final AdminSession cell,
-            final Runnable second,
-            final String firstDone,
-            final Function<AdminVersions, AdminReply> undo) {
-        try {
-            second.run();
-        } catch (final Failure ex) {
-            if (ex.getCause() instanceof AdminException || !isUndone(cell, undo)) {
-                throw new Failure(ex.getMessage() + "; however, " + firstDone, ex);
-            }
-            throw ex;
-        }
-    }
-
-    private static boolean isUndone(
-            final AdminSession cell, final Function<AdminVersions, AdminReply> undo) {
-        try {
-            cell.changeVersions("undo the first step", undo);
-            return true;
-        } catch (final Failure ex) {
-            return false;
-        }
-    }
-
-    private static void point(
-            final AdminSession cell,
-            final FunctionVersions read,
-            final String alias,
-            final Route route) {
-        checkRoute(read, route);
-        checkRoomForAlias(cell, read, alias);
-        if (read.find(alias) != null) {
-            checkProvisioned(route, read.find(alias).provisioned());
-        }
-        cell.handovers().beforeAlias(read, alias, route);
-        cell.changeVersions("set alias " + alias, it -> it.setAlias(read, alias, route));
-    }
-
-    private static void checkRoute(final FunctionVersions read, final Route route) {
-        find(read, Qualifier.nameOf(route.version()));
-        find(read, Qualifier.nameOf(route.secondVersion()));
-    }
-
-    private static void checkRoomForAlias(
-            final AdminSession cell, final FunctionVersions read, final String alias) {
-        if (read.find(alias) != null) {
-            return;
-        }
-        if (cell.findFunction(read.tenant(), read.name() + ':' + alias) != null) {
-            throw new Failure(
-                    title(read) + ':' + alias + " is a function: give the alias another name");
-        }
-        if (read.aliases().size() >= Qualifier.MAX_ALIASES) {
-            throw new Failure("cannot set alias " + alias + ": " + AdminSession.TOO_MANY_VERSIONS);
-        }
-    }
-
-    private static void checkProvisioned(final Route route, final int sandboxes) {
-        Checks.check(
-                route.version() != 0 || sandboxes == 0,
-                "an alias with provisioned concurrency must point at published versions: name one, or give --provisioned 0");
-    }
-
     private static FunctionVersions read(final AdminSession cell, final FunctionOptions function) {
         return cell.versions(function.tenant(), function.name());
     }
 
-    static Qualifier find(final FunctionVersions read, final String qualifier) {
-        final Qualifier found = read.find(qualifier);
-        if (found == null) {
-            throw new Failure(
-                    "%s has no %s %s: see 'berth functions versions'"
-                            .formatted(
-                                    title(read),
-                                    Qualifier.isAlias(qualifier) ? "alias" : "published version",
-                                    qualifier));
-        }
-        return found;
-    }
-
     private static String title(final FunctionVersions read) {
         return read.tenant() + '/' + read.name();
+    }
+
+    private static AliasEditor aliases(final Catalog catalog, final FunctionVersions read) {
+        return new AliasEditor(catalog, new FunctionName(read.tenant(), read.name()));
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
@@ -81,7 +82,7 @@ public final class AsyncOptions {
                             + show
                             + "'");
         }
-        EventReports.require(outcome, AdminSession.noFunction(function.tenant(), function.name()));
+        EventSettings.require(outcome, AdminSession.noFunction(function.tenant(), function.name()));
         output.out().println(event.id());
         output.tell(
                 (outcome == Outcome.OK ? "accepted" : "already accepted") + "; status: " + show);

@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Outcome;
@@ -113,7 +114,7 @@ public final class BrokersCommand {
                                 ? "the tenant already has an SQS broker in that region, and a queue's ARN could mean either: give another --region"
                                 : "the tenant already has a broker with one of those servers; see 'berth brokers list'");
             }
-            EventReports.require(outcome, "");
+            EventSettings.require(outcome, "");
             return show(reportOf(broker));
         }
     }
@@ -156,7 +157,7 @@ public final class BrokersCommand {
 
         @Override
         Map<String, ?> ask() {
-            EventReports.require(
+            EventSettings.require(
                     storeToChange().sources().deleteBroker(name),
                     "there is no broker "
                             + PlainText.printable(name)

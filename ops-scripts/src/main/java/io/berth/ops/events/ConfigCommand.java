@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.catalog.EventSettings;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Outcome;
 import io.berth.events.RetryPolicy;
@@ -66,7 +67,7 @@ final class ConfigCommand extends TenantCommand {
         final Target target = target(function);
         if (reset) {
             final Outcome outcome = storeToChange().deleteConfig(target);
-            EventReports.require(outcome == Outcome.NOT_FOUND ? Outcome.OK : outcome, "");
+            EventSettings.require(outcome == Outcome.NOT_FOUND ? Outcome.OK : outcome, "");
         }
         final Optional<InvokeConfig> stored =
                 store().configs(target.tenant(), target.function()).stream()
@@ -79,7 +80,7 @@ final class ConfigCommand extends TenantCommand {
                     Stream.of(target.qualifiedName(), wanted.onSuccess(), wanted.onFailure())
                             .filter(name -> !name.isEmpty())
                             .collect(Collectors.joining(" or "));
-            EventReports.require(
+            EventSettings.require(
                     storeToChange().putConfig(wanted),
                     "function "
                             + names

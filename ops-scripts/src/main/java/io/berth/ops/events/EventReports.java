@@ -1,12 +1,8 @@
 package io.berth.ops.events;
 
-import io.berth.errors.Failure;
-import io.berth.events.Broker;
 import io.berth.events.EventInfo;
 import io.berth.events.EventState;
 import io.berth.events.InvokeConfig;
-import io.berth.events.Mapping;
-import io.berth.events.Outcome;
 import io.berth.events.QueueInfo;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
@@ -22,10 +18,6 @@ import java.util.Map;
 
 /** Turns the event store's responses into reports and messages. */
 public final class EventReports {
-    /** The message for a cluster without an event store. */
-    public static final String NO_STORE =
-            "the cluster has no event store; add one with 'berth cluster start --event-members 1',"
-                    + " or on servers with 'berth events init'";
 
     private EventReports() {}
 
@@ -120,40 +112,6 @@ public final class EventReports {
 
     static String title(final Target target) {
         return target.tenant() + '/' + target.qualifiedName();
-    }
-
-    /**
-     * Throws unless the change was made. {@code notFound} is the message for that outcome, or null
-     * to accept it.
-     */
-    public static void require(final Outcome outcome, final String notFound) {
-        final String problem =
-                switch (outcome) {
-                    case OK, DUPLICATE -> null;
-                    case NOT_FOUND -> notFound;
-                    case CONFLICT -> "the idempotency key was already used with another payload";
-                    case NOT_ALLOWED -> "your key is not allowed to do this; see 'berth keys list'";
-                    case TENANT_FULL ->
-                            "the tenant's quota in the event store is used up; cancel events, or see 'berth events limits'";
-                    case STORE_FULL ->
-                            "the event store is full; cancel events, or see 'berth events limits'";
-                    case TOO_MANY ->
-                            "the store holds at most %s brokers and %s mappings, %s of them for one tenant; delete some"
-                                    .formatted(
-                                            Broker.MAX_BROKERS,
-                                            Mapping.MAX_MAPPINGS,
-                                            Mapping.MAX_PER_TENANT);
-                    case DISK_FULL ->
-                            "the disk of the event store's leader is nearly full; free up space";
-                    case NO_STORE -> NO_STORE;
-                    case UNAVAILABLE ->
-                            "the event store is unavailable, and nothing was stored; see 'berth cluster status'";
-                    case UNKNOWN ->
-                            "the event store did not respond, so the change may or may not have been made";
-                };
-        if (problem != null) {
-            throw new Failure(problem);
-        }
     }
 
     static String orNull(final String text) {

@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.EventInfo;
 import io.berth.events.StoreLimits;
@@ -92,7 +93,7 @@ public final class EventsCommand {
                 out.println(verb + " the event store");
             } else {
                 final Target target = queueOf(function);
-                EventReports.require(
+                EventSettings.require(
                         storeToChange().pause(target.tenant(), target.function(), paused),
                         AdminSession.noFunction(target.tenant(), target.function()));
                 out.println(verb + " the events of " + EventReports.title(target));

@@ -1,6 +1,7 @@
 package io.berth.ops.events;
 
 import io.berth.aws.Arn;
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
@@ -72,7 +73,7 @@ public final class MappingsCommand {
             throw new Failure(
                     "another mapping already reads that source for this function or consumer group; see 'berth mappings list'");
         }
-        EventReports.require(
+        EventSettings.require(
                 outcome,
                 AdminSession.noFunction(
                         mapping.target().tenant(), mapping.target().qualifiedName()));
@@ -266,7 +267,7 @@ public final class MappingsCommand {
         @Override
         Map<String, ?> ask() {
             final UUID id = find().mapping().id();
-            EventReports.require(
+            EventSettings.require(
                     storeToChange().sources().deleteMapping(tenant(), id),
                     "the mapping is already deleted");
             out.println("mapping " + id + " is deleted");

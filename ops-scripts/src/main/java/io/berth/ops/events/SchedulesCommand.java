@@ -1,5 +1,6 @@
 package io.berth.ops.events;
 
+import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.Outcome;
 import io.berth.events.Page;
@@ -65,7 +66,7 @@ public final class SchedulesCommand {
 
         final Map<String, ?> showStored(final Schedule schedule, final Outcome outcome) {
             final Target target = schedule.target();
-            EventReports.require(outcome, notFound(target.tenant()));
+            EventSettings.require(outcome, notFound(target.tenant()));
             warnIfMissing(target);
             // It may already have fired and deleted itself.
             return show(
@@ -206,7 +207,7 @@ public final class SchedulesCommand {
     static final class DeleteCommand extends NamedCommand {
         @Override
         Map<String, ?> ask() {
-            EventReports.require(
+            EventSettings.require(
                     storeToChange().deleteSchedule(tenant(), group(), name()), notFound(tenant()));
             out.println("schedule " + title + " is deleted");
             return Map.of("name", name(), "deleted", true);

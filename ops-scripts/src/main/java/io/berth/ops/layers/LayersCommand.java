@@ -1,5 +1,6 @@
 package io.berth.ops.layers;
 
+import io.berth.catalog.Catalog;
 import io.berth.catalog.LayerVersion;
 import io.berth.catalog.LayerVersion.Details;
 import io.berth.code.BadCode;
@@ -8,7 +9,6 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.code.ClusterLayers;
 import io.berth.ops.command.ConnectOptions;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.ReportingCommand;
@@ -52,9 +52,9 @@ public final class LayersCommand {
             return true;
         }
 
-        <T> T use(final String what, final ClusterLayers.Use<T> use) {
+        <T> T use(final Catalog.LayerUse<T> use) {
             try (AdminSession cell = connection.connect()) {
-                return new ClusterLayers(cell, connection.code()).use(what, use);
+                return cell.catalog(output::warn).layers(use);
             }
         }
 
@@ -134,7 +134,6 @@ public final class LayersCommand {
                 nameCell(connection.name());
                 final LayerVersion published =
                         use(
-                                "publish layer " + wanted.title(),
                                 layers ->
                                         layers.publish(
                                                 wanted.tenant(),
@@ -186,9 +185,9 @@ public final class LayersCommand {
             final LayerArgument only = name == null ? null : LayerArgument.parse(name, tenant);
             final List<Map<String, Object>> reports = new ArrayList<>();
             try (AdminSession cell = connection.connect()) {
-                final ClusterLayers layers = new ClusterLayers(cell, connection.code());
+                final Catalog catalog = cell.catalog(output::warn);
                 for (final String owner : cell.tenantsOr(only == null ? tenant : only.tenant())) {
-                    layers.use("list the layers", catalog -> catalog.list(owner)).stream()
+                    catalog.layers(layers -> layers.list(owner)).stream()
                             .filter(one -> only == null || only.layer().matches(one.layer()))
                             .forEach(one -> reports.add(reportOf(owner, one)));
                 }
@@ -229,9 +228,7 @@ public final class LayersCommand {
         protected void execute() {
             final LayerArgument wanted = LayerArgument.parse(name, tenant);
             final LayerVersion found =
-                    use(
-                                    "describe layer " + wanted.title(),
-                                    layers -> layers.find(wanted.tenant(), wanted.layer()))
+                    use(layers -> layers.find(wanted.tenant(), wanted.layer()))
                             .orElseThrow(() -> unknown(wanted));
             show(reportOf(wanted.tenant(), found));
         }
@@ -262,9 +259,7 @@ public final class LayersCommand {
                                 .formatted(wanted.title()));
             }
             nameCell(connection.name());
-            if (!use(
-                    "delete layer " + wanted.title(),
-                    layers -> layers.delete(wanted.tenant(), layer, version))) {
+            if (!use(layers -> layers.delete(wanted.tenant(), layer, version))) {
                 throw unknown(wanted);
             }
             out.println("layer " + wanted.title() + " is deleted");

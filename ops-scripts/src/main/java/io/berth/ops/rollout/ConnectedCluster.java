@@ -1,9 +1,9 @@
 package io.berth.ops.rollout;
 
+import io.berth.catalog.Change;
+import io.berth.catalog.ChangeRejected;
 import io.berth.client.AdminClient;
-import io.berth.client.AdminReply;
 import io.berth.client.FunctionVersions;
-import io.berth.client.Handovers;
 import io.berth.concurrent.Await;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
@@ -47,13 +47,17 @@ public final class ConnectedCluster implements RolloutCluster, AutoCloseable {
 
     @Override
     public boolean setAlias(final FunctionVersions read, final String alias, final Route route) {
-        new Handovers(this::askForHandover).beforeAlias(read, alias, route);
-        final AdminReply reply =
-                ask("set alias " + alias, client -> client.versions().setAlias(read, alias, route));
-        if (!reply.isDone() && reply.reason() != RejectReason.ALREADY_EXISTS) {
-            throw new Failure("cannot set alias " + alias + ": " + reply.reason());
+        try {
+            session().catalog(warning -> {}).apply(read, new Change.SetAlias(alias, route));
+            return true;
+        } catch (final Failure ex) {
+            if (ex instanceof final ChangeRejected rejected
+                    && rejected.reason == RejectReason.ALREADY_EXISTS) {
+                return false;
+            }
+            close();
+            throw ex;
         }
-        return reply.isDone();
     }
 
     /** Returns the timeout of a published version's calls. */
@@ -69,10 +73,6 @@ public final class ConnectedCluster implements RolloutCluster, AutoCloseable {
             close();
             throw ex;
         }
-    }
-
-    private <T> T askForHandover(final Function<AdminClient, T> request) {
-        return ask("prepare the change", request);
     }
 
     private AdminSession session() {

@@ -1,9 +1,9 @@
 package io.berth.ops.routes;
 
+import io.berth.aws.FunctionName;
 import io.berth.catalog.SiteCatalog;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
-import io.berth.front.control.StoredUrl;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.Checks;
@@ -58,7 +58,7 @@ public final class RoutesCommand {
         }
 
         final SiteEditor editor(final AdminSession cell) {
-            return new SiteEditor(new SiteCatalog(cell.tenantStorage(connection.code())), output);
+            return new SiteEditor(cell.sites(), output);
         }
 
         /** Returns once the front ends serve the change, so that the next request sees it. */
@@ -137,7 +137,9 @@ public final class RoutesCommand {
 
         private boolean hasUrl(final AdminSession cell, final SiteName name) {
             return cell.findFunction(name.tenant(), name.name()) != null
-                    && new StoredUrl(connection.code(), cell.versions(name.tenant(), name.name()))
+                    && cell.catalog(output::warn)
+                            .read(new FunctionName(name.tenant(), name.name()))
+                            .url()
                             .exists();
         }
 

@@ -47,7 +47,7 @@ class DrainWatchTest {
     /** Shows one list after the other, the last one for ever. */
     private Map<String, Object> await(final Duration deadline) {
         final AdminSession cell =
-                new AdminSession(null) {
+                new AdminSession(null, null, null) {
                     @Override
                     public List<WorkerInfo> listWorkers() {
                         return looks.size() > 1 ? looks.poll() : looks.peek();

@@ -27,7 +27,7 @@ class FunctionOptionsTest {
         final FunctionOptions function = new FunctionOptions(option, argument);
 
         function.resolve(
-                new AdminSession(null) {
+                new AdminSession(null, null, null) {
                     @Override
                     public FunctionInfo findFunction(final String owner, final String wanted) {
                         return "default".equals(owner) && "old/f".equals(wanted)

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.berth.client.DeployOptions;
+import io.berth.client.AdminClient;
+import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.client.FunctionVersions;
 import io.berth.errors.UserError;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -115,11 +116,7 @@ class FunctionSettingsOptionsTest {
         final FunctionSettings wanted =
                 given("--memory", "256").laidOn(FunctionSettings.defaults("shop", "cart"));
         final AdminSession cell =
-                new AdminSession(null) {
-                    @Override
-                    public FunctionVersions revisionOf(final String tenant, final String name) {
-                        return null;
-                    }
+                new AtLevelOne() {
 
                     @Override
                     public FunctionInfo findFunction(final String tenant, final String name) {
@@ -141,7 +138,6 @@ class FunctionSettingsOptionsTest {
         new FunctionUpdate(
                         cell,
                         given("--memory", "256"),
-                        function -> null,
                         new Output(new PrintStream(out, true, StandardCharsets.UTF_8), System.err))
                 .create(wanted, false);
 
@@ -163,55 +159,6 @@ class FunctionSettingsOptionsTest {
     }
 
     @Test
-    void shouldKeepAChangeThatAnotherMakesDuringAnUpdate() {
-        final List<Object> deployed = new ArrayList<>();
-        final AdminSession cell =
-                new AdminSession(null) {
-                    private FunctionSettings stored = STORED;
-                    private long revision;
-
-                    @Override
-                    public FunctionVersions revisionOf(final String tenant, final String name) {
-                        return new FunctionVersions(
-                                tenant, name, 1, revision, 1, List.of(), "", "");
-                    }
-
-                    @Override
-                    public FunctionInfo describeFunction(final String tenant, final String name) {
-                        final FunctionInfo found = info(stored);
-                        stored = stored.with(s -> s.maxQueued = 99);
-                        revision = 1;
-                        return found;
-                    }
-
-                    @Override
-                    public boolean deploy(
-                            final FunctionVersions read,
-                            final FunctionSettings settings,
-                            final DeployOptions options) {
-                        return read.revision() == revision
-                                && deployed.addAll(List.of(settings, options));
-                    }
-                };
-        final FunctionSettingsOptions given = given("--memory", "256", "--per-sandbox", "4");
-        final PrintStream quiet =
-                new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
-
-        new FunctionUpdate(cell, given, function -> null, new Output(quiet, quiet))
-                .set("shop", "cart", before -> given.laidOn(before.settings()));
-
-        assertEquals(
-                List.of(
-                        STORED.with(
-                                s -> {
-                                    s.maxQueued = 99;
-                                    s.memoryMb = 256;
-                                }),
-                        new DeployOptions(4, null, false)),
-                deployed);
-    }
-
-    @Test
     void shouldKeepCodeAndRuntimeLabelWhenCreatedAgainWithoutCode() {
         final FunctionSettings stored =
                 STORED.with(
@@ -222,11 +169,7 @@ class FunctionSettingsOptionsTest {
                         });
         final List<FunctionSettings> deployed = new ArrayList<>();
         final AdminSession cell =
-                new AdminSession(null) {
-                    @Override
-                    public FunctionVersions revisionOf(final String tenant, final String name) {
-                        return null;
-                    }
+                new AtLevelOne() {
 
                     @Override
                     public FunctionInfo findFunction(final String tenant, final String name) {
@@ -243,8 +186,7 @@ class FunctionSettingsOptionsTest {
                 new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
         final FunctionSettings defaults = FunctionSettings.defaults("shop", "cart");
 
-        new FunctionUpdate(cell, given(), function -> null, new Output(quiet, quiet))
-                .create(defaults, true);
+        new FunctionUpdate(cell, given(), new Output(quiet, quiet)).create(defaults, true);
 
         assertEquals(
                 List.of(
@@ -255,5 +197,17 @@ class FunctionSettingsOptionsTest {
                                     s.labels = "runtime=node";
                                 })),
                 deployed);
+    }
+
+    private static class AtLevelOne extends AdminSession {
+        AtLevelOne() {
+            super(null, ClusterHandle.of("0=127.0.0.1:9"), Duration.ZERO);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        public <T> T ask(final Function<AdminClient, T> knowsBookings) {
+            return (T) Boolean.FALSE;
+        }
     }
 }

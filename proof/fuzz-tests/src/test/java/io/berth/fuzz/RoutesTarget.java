@@ -2,7 +2,7 @@ package io.berth.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.catalog.TenantDocuments;
+import io.berth.json.Json;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
@@ -13,7 +13,6 @@ import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
-import java.io.IOException;
 import java.util.List;
 
 /** A site as a tenant may store it, followed by a line with the path of a request. */
@@ -55,8 +54,8 @@ public final class RoutesTarget {
         final String[] parts = new String(input, UTF_8).split("\n", 2);
         final Site site;
         try {
-            site = SiteJson.parse(TenantDocuments.objectOf(parts[0].getBytes(UTF_8)));
-        } catch (final IllegalArgumentException | IOException refusal) {
+            site = SiteJson.parse(Json.objectOf(parts[0].getBytes(UTF_8)));
+        } catch (final IllegalArgumentException refusal) {
             return;
         }
         Findings.check(

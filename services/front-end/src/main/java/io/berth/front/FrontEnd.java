@@ -1,5 +1,7 @@
 package io.berth.front;
 
+import io.berth.catalog.Catalog;
+import io.berth.catalog.EventSettings;
 import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.warmup.CallWarmUp;
@@ -50,6 +52,7 @@ import io.berth.metrics.Samples;
 import io.berth.transport.EpollLoop;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +63,7 @@ import org.agrona.CloseHelper;
 /** A running front end: its routes, its HTTP server and its cluster clients. */
 public final class FrontEnd implements Monitored, AutoCloseable {
     private static final long CARE_PERIOD_MS = 1_000;
+    private static final Duration REMOVAL_WAIT = Duration.ofMillis(250);
     private static final long LAST_ANSWERS_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final FrontEndSettings settings;
@@ -79,6 +83,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     private final CellClients cell;
     private final OnDemandClient secondClient;
+    private final Catalog catalog;
     private final ControlPlane control;
     private final RecursionGuard invoker;
     private final HttpServer server;
@@ -98,13 +103,15 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         ? null
                         : new CertificateDirectory(settings.tlsDirectory(), Clock.systemUTC(), log);
         accessLog = settings.accessLog() == null ? null : openAccessLog();
-        cell =
-                new CellClients(
-                        new ClusterHandle(settings.ingress(), settings.keyFile()),
-                        settings.pipelining(),
-                        log);
+        final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
+        cell = new CellClients(handle, settings.pipelining(), log);
         secondClient = new OnDemandClient(cell::connectForCalls);
-        control = new ControlPlane(cell, log);
+        catalog =
+                new Catalog(
+                        cell,
+                        handle,
+                        new EventSettings(new EventClient(handle), REMOVAL_WAIT, log));
+        control = new ControlPlane(catalog, log);
         nameTenants();
         final Authenticator gate =
                 settings.accessKeys() == null
@@ -179,11 +186,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private Routes routes(final AnyNode nodes, final CallNotes notes) {
         final Routes routes = new Routes();
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
-        final EventClient events = cell.eventClient();
-        final EventRoutes ofEvents = new EventRoutes(events, cell::has, log);
+        final EventClient events = catalog.events.store;
+        final EventRoutes ofEvents = new EventRoutes(events, catalog::has);
         final Tracer tracer =
                 spans == null ? Tracer.OFF : new Tracer(settings.tracing(), spans::add);
-        new InvokeRoutes(invoker, streams, settings.calls(), cell::has, tracer)
+        new InvokeRoutes(invoker, streams, settings.calls(), catalog::has, tracer)
                 .addTo(routes, new AsyncInvoke(events::submit, invoker));
         control.addTo(routes, ofEvents, settings.hosts());
         final HttpCalls calls = new HttpCalls(invoker, streams, settings.calls(), notes, tracer);

@@ -1,5 +1,7 @@
 package io.berth.proof.balance;
 
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Change;
 import io.berth.client.CellStatus;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
@@ -128,15 +130,20 @@ final class Testbed extends Harness {
                 FunctionSettings.defaults("default", name)
                         .with(draft -> draft.timeoutNs = TIMEOUT.toNanos());
         operator()
-                .deploy(
-                        operator().revisionOf(settings.tenant(), name),
-                        ProcessFunctions.script(
-                                cluster(),
-                                settings,
-                                runtime,
-                                runtime == FunctionRuntime.NODE ? "app.js" : "app.py",
-                                source),
-                        DeployOptions.NONE);
+                .catalog(line -> {})
+                .change(
+                        new FunctionName(settings.tenant(), name),
+                        read ->
+                                new Change.Deploy(
+                                        ProcessFunctions.script(
+                                                cluster(),
+                                                settings,
+                                                runtime,
+                                                runtime == FunctionRuntime.NODE
+                                                        ? "app.js"
+                                                        : "app.py",
+                                                source),
+                                        DeployOptions.NONE));
         return cluster().frontEnds().processes().stream()
                 .map(
                         frontEnd ->

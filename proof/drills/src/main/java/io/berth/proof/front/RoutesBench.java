@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
-import io.berth.catalog.SiteCatalog;
 import io.berth.client.FunctionSettings;
-import io.berth.code.CodeClient;
 import io.berth.code.FileTrees;
 import io.berth.errors.Failure;
 import io.berth.proof.harness.Harness;
@@ -101,7 +99,8 @@ exports.handler = async (event) => ({
         createFunction(
                 NodeFunctions.store(
                         cluster(), scratch, FunctionSettings.defaults(TENANT, FUNCTION), SOURCE));
-        new SiteCatalog(operator().tenantStorage(new CodeClient(cluster().ingress(), () -> null)))
+        operator()
+                .sites()
                 .change(
                         TENANT,
                         "add routes",

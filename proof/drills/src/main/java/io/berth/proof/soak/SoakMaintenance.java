@@ -1,6 +1,7 @@
 package io.berth.proof.soak;
 
-import io.berth.client.DeployOptions;
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Change;
 import io.berth.client.FunctionSettings;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
@@ -131,10 +132,11 @@ final class SoakMaintenance {
     private void deploy(final FunctionSettings function, final int number) {
         final AdminSession cell = harness.newOperator();
         final long startNs = System.nanoTime();
-        cell.deploy(
-                cell.revisionOf(function.tenant(), function.name()),
-                function.with(s -> s.timeoutNs += TimeUnit.MILLISECONDS.toNanos(number)),
-                DeployOptions.NONE);
+        final Change change =
+                new Change.Deploy(
+                        function.with(s -> s.timeoutNs += TimeUnit.MILLISECONDS.toNanos(number)));
+        cell.catalog(line -> {})
+                .change(new FunctionName(function.tenant(), function.name()), read -> change);
         harness.step("deployed %s in %d ms", function.name(), Harness.msSince(startNs));
     }
 

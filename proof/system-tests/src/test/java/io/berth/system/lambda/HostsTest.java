@@ -3,6 +3,7 @@ package io.berth.system.lambda;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.catalog.Change;
 import io.berth.client.FunctionVersions;
 import io.berth.code.CodeClient;
 import io.berth.front.FrontEndSettings;
@@ -151,7 +152,7 @@ class HostsTest {
                         .put("default", notes.getBytes(UTF_8));
         try (AdminSession admin = AdminSession.connect(cell.cluster().handle())) {
             final FunctionVersions stored = admin.versions("default", "old").withDocument(digest);
-            admin.changeVersions("store the URL", versions -> versions.setDocument(stored));
+            admin.catalog(line -> {}).apply(stored, Change.NOTES);
         }
         berth("functions url old --auth none");
         assertEquals("200", status(0, "127.0.0.1", "/url/default/old/" + id + "/"));

@@ -8,10 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.catalog.SiteCatalog;
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
-import io.berth.code.CodeClient;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
 import io.berth.control.NodeHealth;
@@ -336,10 +334,7 @@ class LogsAndPageTest {
     private static void storeSite(final String tenant, final Site site) throws IOException {
         final ClusterHandle cluster = cell.cluster().handle();
         try (AdminSession session = AdminSession.connect(cluster)) {
-            new SiteCatalog(
-                            session.tenantStorage(
-                                    new CodeClient(cluster.ingress(), cluster::identity)))
-                    .change(tenant, "test", sites -> sites.put(site.name(), site));
+            session.sites().change(tenant, "test", sites -> sites.put(site.name(), site));
         }
     }
 

@@ -1,18 +1,16 @@
 package io.berth.front.cell;
 
-import io.berth.aws.FunctionName;
+import io.berth.catalog.Admin;
 import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.BerthClient;
 import io.berth.client.ClusterHandle;
-import io.berth.code.CodeClient;
 import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.events.EventClient;
+import io.berth.front.http.CurrentRequest;
 import io.berth.invoker.Invoker;
-import io.berth.wire.NameText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +24,7 @@ import org.agrona.CloseHelper;
  * The two cluster clients that all routes share: one for calls, which is always connected, and an
  * admin client for queries, which is connected only while in use. Thread-safe.
  */
-public final class CellClients implements AutoCloseable {
+public final class CellClients implements Admin, AutoCloseable {
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(10);
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(4);
 
@@ -61,16 +59,6 @@ public final class CellClients implements AutoCloseable {
         return new AnyNode(cluster.ingress(), cluster::identity);
     }
 
-    /** Returns a new client of the nodes' code stores. */
-    public CodeClient codeClient() {
-        return new CodeClient(cluster.ingress(), cluster::identity);
-    }
-
-    /** Returns a new client of the event store, which the cluster need not have. */
-    public EventClient eventClient() {
-        return new EventClient(cluster);
-    }
-
     public BerthClient calls() {
         return calls;
     }
@@ -80,6 +68,7 @@ public final class CellClients implements AutoCloseable {
      *
      * @throws Failure on a timeout, a denied key or an invalid argument.
      */
+    @Override
     public <T> T ask(final Function<AdminClient, T> question) {
         final long deadlineNs = System.nanoTime() + QUESTION_LIMIT.toNanos();
         final ReentrantLock turn =
@@ -117,16 +106,11 @@ public final class CellClients implements AutoCloseable {
         }
     }
 
-    /** Returns whether the function, version or alias exists in the cluster. Blocks. */
-    public boolean has(final FunctionName function) {
-        if (!NameText.isPossible(function.name())) {
-            return false;
-        }
-        return function.isLatest()
-                ? ask(cell -> cell.describeFunction(function.tenant(), function.name())) != null
-                : ask(cell -> cell.versions().read(function.tenant(), function.name()))
-                                .find(function.qualifier())
-                        != null;
+    /** Names the current request's access key in the audit log. */
+    @Override
+    public <T> T change(final Function<AdminClient, T> request) {
+        final String accessKeyId = CurrentRequest.accessKeyId();
+        return ask(client -> client.onBehalfOf(accessKeyId, () -> request.apply(client)));
     }
 
     private static void lock(final ReentrantLock lock, final long deadlineNs) {

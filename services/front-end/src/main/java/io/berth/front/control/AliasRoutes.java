@@ -3,6 +3,9 @@ package io.berth.front.control;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.Change;
+import io.berth.catalog.StoredFunction;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
@@ -12,7 +15,6 @@ import io.berth.json.Json;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The Lambda API routes for aliases and their traffic weights. */
 final class AliasRoutes {
@@ -24,11 +26,9 @@ final class AliasRoutes {
     private static final String WEIGHTS = "AdditionalVersionWeights";
 
     private final Catalog catalog;
-    private final Consumer<FunctionName> onDeleted;
 
-    AliasRoutes(final Catalog catalog, final Consumer<FunctionName> onDeleted) {
+    AliasRoutes(final Catalog catalog) {
         this.catalog = catalog;
-        this.onDeleted = onDeleted;
     }
 
     void addTo(final Routes routes) {
@@ -63,14 +63,13 @@ final class AliasRoutes {
                     if (!alias.exists()) {
                         throw LambdaError.notFound("Alias not found: " + name.arn());
                     }
-                    alias.checkRevision(input);
+                    input.checkRevision(alias);
                     return point(alias, input, alias.qualifier().route());
                 });
         return get(request);
     }
 
-    private static Catalog.Change point(
-            final StoredFunction alias, final Input input, final Route before) {
+    private static Change point(final StoredFunction alias, final Input input, final Route before) {
         final String said = input.text(VERSION, 1_024, "(\\$LATEST|[0-9]+)");
         final int version = said == null ? before.version() : numberOf(alias, said);
         final Route route =
@@ -93,7 +92,7 @@ final class AliasRoutes {
         if (input.has("Description")) {
             notes.put("Description", input.text("Description", 256));
         }
-        return new Catalog.SetAlias(alias.name().qualifier(), route);
+        return new Change.SetAlias(alias.name().qualifier(), route);
     }
 
     private static Route route(
@@ -151,9 +150,7 @@ final class AliasRoutes {
     }
 
     private Response delete(final Request request) {
-        final FunctionName name = nameOf(request);
-        catalog.change(name, FunctionRoutes::deletion);
-        onDeleted.accept(name);
+        catalog.delete(nameOf(request));
         return Response.empty(204);
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.FunctionFiles;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.front.http.LambdaError;
@@ -55,7 +56,7 @@ final class CodeUpload implements AutoCloseable {
             throw LambdaError.invalidContent(
                     "Could not parse request body into json: " + ex.getMessage());
         } catch (final IOException ex) {
-            throw Documents.failure(ex);
+            throw FunctionFiles.failure(ex);
         }
     }
 
@@ -97,7 +98,7 @@ final class CodeUpload implements AutoCloseable {
                     "Could not unzip uploaded file. Please check your file, then try to upload again. Cause: "
                             + ex.getMessage());
         } catch (final IOException ex) {
-            throw Documents.failure(ex);
+            throw FunctionFiles.failure(ex);
         }
     }
 

@@ -2,6 +2,11 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.Change;
+import io.berth.catalog.ChangeRejected;
+import io.berth.catalog.StoredFunction;
+import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
@@ -11,6 +16,7 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.json.Json;
+import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.Qualifier;
 import java.time.Instant;
 
@@ -66,13 +72,24 @@ final class ConcurrencyRoutes {
                     "This operation is permitted on Lambda functions only. Aliases and versions do not support this operation. "
                             + "Please specify either a function name or an unqualified function ARN.");
         }
-        catalog.change(
-                name.withQualifier(Qualifier.LATEST),
-                function ->
-                        Catalog.Change.deploy(
-                                catalog.describe(function)
-                                        .settings()
-                                        .with(s -> s.reservedConcurrency = slots)));
+        try {
+            catalog.change(
+                    name.withQualifier(Qualifier.LATEST),
+                    function ->
+                            new Change.Deploy(
+                                    catalog.describe(function)
+                                            .settings()
+                                            .with(s -> s.reservedConcurrency = slots)));
+        } catch (final ChangeRejected rejected) {
+            if (rejected.reason != RejectReason.RESERVED_TOO_HIGH) {
+                throw rejected;
+            }
+            final long floor = catalog.admin.ask(AdminClient::policy).settings().unreservedFloor();
+            throw LambdaError.invalidParameter(
+                            "Specified ReservedConcurrentExecutions for function decreases account's UnreservedConcurrentExecution below its minimum value of [%s]."
+                                    .formatted(floor))
+                    .withoutTypeField();
+        }
     }
 
     private Response getReserved(final Request request) {
@@ -103,7 +120,7 @@ final class ConcurrencyRoutes {
                     }
                     checkSole(function, of);
                     function.edit().put(SINCE, now);
-                    return (cell, read) -> cell.provision(read, of, sandboxes);
+                    return Change.provision(of, sandboxes);
                 });
         return Response.json(202, progress(sandboxes, 0, now));
     }
@@ -134,7 +151,7 @@ final class ConcurrencyRoutes {
                 function -> {
                     final Qualifier of = function.aliasOrVersion();
                     function.edit().remove(SINCE);
-                    return (cell, read) -> cell.provision(read, of, 0);
+                    return Change.provision(of, 0);
                 });
         return Response.empty(204);
     }
@@ -206,7 +223,7 @@ final class ConcurrencyRoutes {
     }
 
     private long layerBytes(final String tenant) {
-        return catalog.layers.use(layers -> layers.list(tenant)).stream()
+        return catalog.layers(layers -> layers.list(tenant)).stream()
                 .mapToLong(version -> version.layer().archiveBytes())
                 .sum();
     }

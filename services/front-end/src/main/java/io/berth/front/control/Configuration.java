@@ -6,23 +6,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
 import io.berth.catalog.DeclaredOptions;
-import io.berth.catalog.Deployment;
-import io.berth.catalog.WorkerLabels;
+import io.berth.catalog.FunctionDefinition;
+import io.berth.catalog.StoredFunction;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
-import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
+import io.berth.code.FunctionSetting;
 import io.berth.code.Layer;
 import io.berth.code.Manifest;
-import io.berth.code.RuntimeChoice;
 import io.berth.code.SandboxOptions;
 import io.berth.control.Sha256;
 import io.berth.front.http.LambdaError;
 import io.berth.json.Json;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.Qualifier;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -34,41 +33,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A version's configuration in Lambda's terms. Fields that the cluster does not use are stored in a
- * manifest attribute, so they are published and rolled back with the manifest.
- */
+/** Translates between a {@link FunctionDefinition} and the JSON of Lambda's API. */
 final class Configuration {
-    static final String DEAD_LETTER = "DeadLetterConfig";
 
     private static final String ENVIRONMENT = "Environment";
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSZ").withZone(ZoneOffset.UTC);
 
-    /** The manifest, or null if the function is new, is not a process, or its manifest is lost. */
-    private final Manifest manifest;
+    private final Catalog catalog;
+    private final FunctionDefinition definition;
 
-    private final ObjectNode kept;
-    private final DeclaredOptions options;
-    private FunctionSettings settings;
-    private FunctionRuntime runtime;
-    private String handler = "";
-    private Map<String, String> environment = Map.of();
-
-    Configuration(final FunctionSettings settings, final Manifest manifest) {
-        this.settings = settings;
-        this.manifest = manifest;
-        kept = manifest == null ? Json.object() : DeclaredOptions.attributeOf(manifest);
-        options = new DeclaredOptions(settings.name(), manifest);
-        if (manifest != null) {
-            runtime = manifest.runtime();
-            handler = manifest.handler();
-            environment = manifest.environment();
-        }
+    private Configuration(
+            final Catalog catalog, final FunctionSettings settings, final Manifest manifest) {
+        this.catalog = catalog;
+        definition = new FunctionDefinition(settings, manifest);
     }
 
-    static Configuration ofNew(final FunctionName name) {
+    static Configuration ofNew(final Catalog catalog, final FunctionName name) {
         return new Configuration(
+                catalog,
                 FunctionSettings.defaults(name.tenant(), name.name())
                         .with(
                                 s -> {
@@ -80,25 +63,25 @@ final class Configuration {
 
     static Configuration read(final Catalog catalog, final StoredFunction function) {
         final FunctionSettings settings = catalog.describe(function).settings();
-        return new Configuration(settings, catalog.documents.manifest(settings));
+        return new Configuration(catalog, settings, catalog.files.manifest(settings));
     }
 
     /** Reads the configuration but tolerates a lost manifest, which must not fail a whole list. */
     static Configuration readForList(final Catalog catalog, final FunctionSettings settings) {
-        return new Configuration(settings, catalog.documents.manifestUnlessLost(settings));
+        return new Configuration(catalog, settings, catalog.files.manifestUnlessLost(settings));
     }
 
     FunctionSettings settings() {
-        return settings;
+        return definition.settings;
     }
 
     /** Applies the fields that the request contains and leaves the others unchanged. */
-    Configuration take(final Input input, final Warnings warnings) {
-        UnusedSettings.take(input, kept, warnings);
+    Configuration take(final FunctionName name, final Input input, final Warnings warnings) {
+        UnusedSettings.take(input, definition.fields, warnings);
         final Integer seconds = input.number("Timeout", 1, 900);
         final Integer memoryMb = input.number("MemorySize", 128, 10_240);
-        settings =
-                settings.with(
+        definition.settings =
+                definition.settings.with(
                         s -> {
                             s.timeoutNs =
                                     seconds == null
@@ -106,46 +89,29 @@ final class Configuration {
                                             : TimeUnit.SECONDS.toNanos(seconds);
                             s.memoryMb = memoryMb == null ? s.memoryMb : memoryMb;
                         });
-        keep(kept, "Description", input.text("Description", 256));
-        if (!deadLetterOf(input).isEmpty()) {
-            kept.putObject(DEAD_LETTER).put("TargetArn", deadLetterOf(input));
-        } else if (input.has(DEAD_LETTER)) {
-            kept.remove(DEAD_LETTER);
+        for (final FunctionSetting setting : FunctionSetting.values()) {
+            input.setting(setting).ifPresent(value -> setting.set(definition.fields, value));
         }
-        OptionFields.take(input, options, warnings);
+        OptionFields.take(input, definition.options, warnings);
         if (input.has(RUNTIME)) {
-            final String name = input.text(RUNTIME, 64);
-            runtime = runtimeOf(name);
-            options.set(draft -> draft.runtimeName = DeclaredOptions.runtimeName(name));
+            final String given = input.text(RUNTIME, 64);
+            definition.runtime = runtimeOf(given);
+            definition.options.set(draft -> draft.runtimeName = DeclaredOptions.runtimeName(given));
         }
-        handler = Objects.toString(input.text("Handler", 128, "[^\\s]*"), handler);
+        definition.handler =
+                Objects.toString(input.text("Handler", 128, "[^\\s]*"), definition.handler);
         if (input.has(ENVIRONMENT)) {
-            environment = input.object(ENVIRONMENT).texts("Variables");
-            kept.putObject(ENVIRONMENT);
+            definition.environment = input.object(ENVIRONMENT).texts("Variables");
+            definition.fields.putObject(ENVIRONMENT);
         }
-        return this;
-    }
 
-    /** Returns the ARN of the request's dead-letter queue, or an empty string. */
-    static String deadLetterOf(final Input input) {
-        return Objects.toString(input.object(DEAD_LETTER).text("TargetArn", 1_000), "");
-    }
-
-    /** Applies the request's {@code Layers}, if it has that field. */
-    Configuration takeLayers(final Catalog catalog, final FunctionName name, final Input input) {
         if (input.has("Layers")) {
             final List<Layer> layers =
                     FunctionLayers.resolve(
-                            catalog.layers, name, input, options.declared().layers());
-            options.set(draft -> draft.layers = layers);
+                            catalog, name, input, definition.options.declared().layers());
+            definition.options.set(draft -> draft.layers = layers);
         }
         return this;
-    }
-
-    private static void keep(final ObjectNode in, final String field, final String value) {
-        if (value != null) {
-            in.put(field, value);
-        }
     }
 
     private static FunctionRuntime runtimeOf(final String name) {
@@ -159,50 +125,27 @@ final class Configuration {
     }
 
     /** Stores the manifest and the archive on the nodes. A null archive keeps the current code. */
-    FunctionSettings store(final Catalog catalog, final Archive archive, final Warnings warnings) {
-        if (settings.kind() != SandboxKind.PROCESS) {
+    FunctionSettings store(final Archive archive, final Warnings warnings) {
+        if (definition.settings.kind() != SandboxKind.PROCESS) {
             if (archive != null
-                    || runtime != null
-                    || !kept.isEmpty()
-                    || !handler.isEmpty()
-                    || !options.declared().equals(SandboxOptions.DEFAULTS)) {
+                    || definition.runtime != null
+                    || !definition.fields.isEmpty()
+                    || !definition.handler.isEmpty()
+                    || !definition.options.declared().equals(SandboxOptions.DEFAULTS)) {
                 throw LambdaError.invalidParameter(
                         "This function runs inside the workers: only MemorySize and Timeout can be changed here.");
             }
-            return settings;
+            return definition.settings;
         }
-        if (runtime == null || handler.isEmpty() && runtime != FunctionRuntime.PROVIDED) {
+        if (definition.runtime == null
+                || definition.handler.isEmpty() && definition.runtime != FunctionRuntime.PROVIDED) {
             throw LambdaError.invalidParameter(
                     "Runtime and Handler are mandatory parameters for functions created with deployment packages.");
         }
-        final Map<String, String> attributes =
-                new HashMap<>(manifest == null ? Map.of() : manifest.attributes());
-        if (!kept.isEmpty()) {
-            attributes.put(DeclaredOptions.ATTRIBUTE, kept.toString());
-        }
         if (archive != null) {
-            options.deployNewCode();
+            definition.upload(archive);
         }
-        options.warnings().forEach(warnings::add);
-        try {
-            final Manifest wanted =
-                    options.applyTo(
-                            new Manifest(
-                                    settings.tenant(),
-                                    runtime,
-                                    archive == null ? manifest.archive() : archive.digest(),
-                                    archive == null ? manifest.archiveBytes() : archive.bytes(),
-                                    handler,
-                                    environment,
-                                    attributes));
-            final RuntimeChoice choice =
-                    WorkerLabels.choose(catalog.cell.anyNode(), settings, wanted, warnings::add);
-            return Deployment.store(catalog.cell.codeClient(), settings, wanted, archive, choice);
-        } catch (final IOException ex) {
-            throw Documents.failure(ex);
-        } catch (final BadCode ex) {
-            throw LambdaError.invalidParameter(ex.getMessage());
-        }
+        return definition.store(catalog, warnings::add);
     }
 
     String codeSha256() {
@@ -210,17 +153,26 @@ final class Configuration {
                 .encodeToString(
                         HexFormat.of()
                                 .parseHex(
-                                        manifest == null
-                                                ? Sha256.of(settings.code().getBytes(UTF_8))
-                                                : manifest.archive()));
+                                        definition.former == null
+                                                ? Sha256.of(
+                                                        definition.settings.code().getBytes(UTF_8))
+                                                : definition.former.archive()));
     }
 
     long codeSize() {
-        return manifest == null ? 0 : manifest.archiveBytes();
+        return definition.former == null ? 0 : definition.former.archiveBytes();
     }
 
     /** Returns the configuration as list responses show it, without state fields. */
     ObjectNode listed(final StoredFunction function) {
+        return listed(function, new HashMap<>());
+    }
+
+    /**
+     * {@code queues} keeps each function's dead-letter queue, which its versions share, for one
+     * list.
+     */
+    ObjectNode listed(final StoredFunction function, final Map<String, String> queues) {
         final StoredFunction version =
                 function.as(Qualifier.nameOf(function.qualifier().route().version()));
         final ObjectNode json =
@@ -234,22 +186,36 @@ final class Configuration {
                         .put("CodeSha256", codeSha256())
                         .put(
                                 "Timeout",
-                                TimeUnit.NANOSECONDS.toSeconds(settings.timeoutNs() - 1) + 1)
-                        .put("MemorySize", settings.memoryMb())
+                                TimeUnit.NANOSECONDS.toSeconds(definition.settings.timeoutNs() - 1)
+                                        + 1)
+                        .put("MemorySize", definition.settings.memoryMb())
                         .put("LastModified", changedAt(version.qualifier()))
                         .put("RevisionId", version.revisionId())
                         .put("PackageType", "Zip");
         json.putObject("TracingConfig").put("Mode", "PassThrough");
         json.putObject("SnapStart").put("ApplyOn", "None").put("OptimizationStatus", "Off");
-        json.setAll(kept);
-        json.setAll(options.fields(runtime));
-        FunctionLayers.addTo(json, function.name().region(), options.declared().layers());
-        keep(json, "Description", version.note("Description").textValue());
-        if (manifest != null) {
-            json.put("Handler", handler);
+        json.setAll(definition.fields);
+        json.setAll(definition.options.fields(definition.runtime));
+        FunctionLayers.addTo(
+                json, function.name().region(), definition.options.declared().layers());
+        if (version.note("Description").isTextual()) {
+            json.set("Description", version.note("Description"));
         }
-        if (kept.has(ENVIRONMENT) || !environment.isEmpty()) {
-            environment.forEach(json.putObject(ENVIRONMENT).putObject("Variables")::put);
+        final FunctionSetting queue = FunctionSetting.DEAD_LETTER_QUEUE;
+        if (version.name().isLatest()) {
+            queues.put(function.name().name(), definition.fields.at(queue.path).asText());
+        } else {
+            queue.set(
+                    json,
+                    queues.computeIfAbsent(
+                            function.name().name(),
+                            any -> catalog.deadLetterQueue(function.name())));
+        }
+        if (definition.former != null) {
+            json.put("Handler", definition.handler);
+        }
+        if (definition.fields.has(ENVIRONMENT) || !definition.environment.isEmpty()) {
+            definition.environment.forEach(json.putObject(ENVIRONMENT).putObject("Variables")::put);
         }
         return json;
     }
@@ -258,7 +224,7 @@ final class Configuration {
     ObjectNode whole(final StoredFunction function) {
         final ObjectNode json =
                 listed(function).put("State", "Active").put("LastUpdateStatus", "Successful");
-        if (manifest != null) {
+        if (definition.former != null) {
             json.putObject("RuntimeVersionConfig")
                     .put(
                             "RuntimeVersionArn",

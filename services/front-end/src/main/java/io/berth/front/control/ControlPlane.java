@@ -1,10 +1,10 @@
 package io.berth.front.control;
 
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
 import io.berth.catalog.SiteCatalog;
 import io.berth.client.AdminClient;
 import io.berth.client.TenantInfo;
-import io.berth.front.cell.CellClients;
 import io.berth.front.host.HostContent;
 import io.berth.front.host.Hosts;
 import io.berth.front.host.TenantHost;
@@ -35,13 +35,14 @@ public final class ControlPlane {
     private final Consumer<String> log;
 
     /** {@code log} receives a line for each warning about a deployment. */
-    public ControlPlane(final CellClients cell, final Consumer<String> log) {
+    public ControlPlane(final Catalog catalog, final Consumer<String> log) {
         this.log = log;
         urls = new UrlDirectory(this::findUrl);
-        catalog = new Catalog(cell, new Documents(cell.codeClient()), this::forget);
-        lists = new FunctionLists(catalog, cell.anyNode());
+        this.catalog = catalog;
+        catalog.onChange(this::forget);
+        lists = new FunctionLists(catalog);
         recursion = new RecursionRoutes(catalog);
-        sites = new SiteCatalog(Layers.storageOf(cell));
+        sites = new SiteCatalog(catalog.storage);
         tenants = new Tenants(this::tenantNames);
         hosts =
                 new Lookups<>(
@@ -59,7 +60,7 @@ public final class ControlPlane {
     }
 
     private Set<String> tenantNames() {
-        return catalog.cell.ask(AdminClient::listTenants).stream()
+        return catalog.admin.ask(AdminClient::listTenants).stream()
                 .map(TenantInfo::name)
                 .collect(Collectors.toSet());
     }
@@ -93,16 +94,17 @@ public final class ControlPlane {
         return UrlConfigRoutes.entryOf(catalog.read(function));
     }
 
-    public void addTo(final Routes routes, final EventSettings events, final Hosts domains) {
-        new FunctionRoutes(catalog, lists, log, events).addTo(routes);
-        new AliasRoutes(catalog, events::onDeleted).addTo(routes);
+    public void addTo(final Routes routes, final MappingTags events, final Hosts domains) {
+        final Downloads downloads = new Downloads(catalog.code);
+        new FunctionRoutes(catalog, lists, log, downloads).addTo(routes);
+        new AliasRoutes(catalog).addTo(routes);
         new ConcurrencyRoutes(catalog, lists).addTo(routes);
         new TagRoutes(catalog, events).addTo(routes);
         new PolicyRoutes(catalog, log).addTo(routes);
         new UrlConfigRoutes(catalog).addTo(routes);
         new DetailsRoute(catalog, domains).addTo(routes);
         recursion.addTo(routes);
-        new LayerRoutes(catalog).addTo(routes);
+        new LayerRoutes(catalog, downloads).addTo(routes);
         new LayerPolicyRoutes(catalog).addTo(routes);
         addAbsent(routes);
     }

@@ -1,18 +1,18 @@
 package io.berth.front.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredUrl;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.url.FunctionUrl;
 import io.berth.json.Json;
-import io.berth.routes.HostNames;
 import io.berth.wire.Qualifier;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +45,7 @@ final class DetailsRoute {
         for (final Qualifier one : function.versions().qualifiers()) {
             final StoredFunction qualified =
                     function.as(one.name().equals(Qualifier.LATEST) ? null : one.name());
-            final JsonNode url = qualified.note(UrlConfigRoutes.URL);
+            final StoredUrl url = qualified.url();
             qualifiers
                     .addObject()
                     .put("name", one.name())
@@ -53,25 +53,13 @@ final class DetailsRoute {
                     .put("changedAtMs", TimeUnit.NANOSECONDS.toMillis(one.changedAtNs()))
                     .put("provisioned", one.provisioned())
                     .put("description", qualified.note("Description").asText())
-                    .put(
-                            "urlPath",
-                            url.isObject()
-                                    ? new FunctionUrl(
-                                                            qualified.name(),
-                                                            url.path(UrlConfigRoutes.ID).asText())
-                                                    .path()
-                                            + '/'
-                                    : "")
+                    .put("urlPath", url.exists() ? url.path() : "")
                     .put(
                             "urlOfHost",
-                            url.isObject() && !UrlConfigRoutes.isSecret(url)
-                                    ? hosts.urlOf(
-                                            request,
-                                            name.tenant(),
-                                            HostNames.labelOfFunction(
-                                                    name.name(), qualified.name().qualifier()))
+                            url.exists() && !url.isSecret()
+                                    ? hosts.urlOf(request, name.tenant(), url.label())
                                     : "")
-                    .put("isUrlPublic", url.path("AuthType").asText().equals("NONE"))
+                    .put("isUrlPublic", url.isPublic())
                     .putPOJO("route", one.route());
         }
         return Response.json(200, json).header("Cache-Control", "no-store");

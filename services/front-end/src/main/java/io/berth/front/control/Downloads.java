@@ -1,5 +1,6 @@
 package io.berth.front.control;
 
+import io.berth.catalog.FunctionFiles;
 import io.berth.code.CodeSource;
 import io.berth.concurrent.TenantShares;
 import io.berth.front.http.Chunks;
@@ -87,5 +88,10 @@ final class Downloads {
                 room.release(1);
             }
         }
+    }
+
+    /** Like {@link #open}, with the errors of the catalog. */
+    Chunks of(final String tenant, final String archive) {
+        return FunctionFiles.access(() -> open(tenant, archive));
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.FunctionFiles;
 import io.berth.code.Layer;
 import io.berth.code.LayerName;
 import io.berth.front.http.LambdaError;
@@ -28,7 +30,7 @@ final class FunctionLayers {
      * @param current the function's layers, which stay usable after their deletion.
      */
     static List<Layer> resolve(
-            final Layers layers,
+            final Catalog catalog,
             final FunctionName function,
             final Input input,
             final List<Layer> current) {
@@ -42,7 +44,7 @@ final class FunctionLayers {
                             .formatted(LONGEST_ARN, VERSION_ARN));
         }
         for (final String name : names) {
-            final String region = Layers.parse(name).region();
+            final String region = parse(name).region();
             if (region != null && !region.equals(function.region())) {
                 throw LambdaError.invalidParameter(
                         "Layers are not in the same region as the function. Layers are expected to be in region "
@@ -50,7 +52,7 @@ final class FunctionLayers {
                                 + ".");
             }
         }
-        return layers.use(catalog -> catalog.resolve(function.tenant(), names, current));
+        return catalog.layers(layers -> layers.resolve(function.tenant(), names, current));
     }
 
     /** Whether the text names a version. Berth's own ARNs may have a region such as "local". */
@@ -76,5 +78,10 @@ final class FunctionLayers {
 
     static String arnOf(final String region, final Layer layer) {
         return new LayerName(region, layer.name(), layer.version()).toString();
+    }
+
+    /** Parses a name, a name with a version, or an ARN. */
+    static LayerName parse(final String text) {
+        return FunctionFiles.access(() -> LayerName.parse(text));
     }
 }

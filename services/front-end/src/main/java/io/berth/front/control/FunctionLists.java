@@ -2,12 +2,13 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.TenantInfo;
-import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.front.http.FunctionNames;
@@ -81,11 +82,9 @@ final class FunctionLists {
     }
 
     private final Catalog catalog;
-    private final AnyNode nodes;
 
-    FunctionLists(final Catalog catalog, final AnyNode nodes) {
+    FunctionLists(final Catalog catalog) {
         this.catalog = catalog;
-        this.nodes = nodes;
     }
 
     /** Handles ListFunctions. */
@@ -105,23 +104,26 @@ final class FunctionLists {
         if (page == null) {
             return listThroughLog(request, withVersions);
         }
+        final Map<String, String> queues = new HashMap<>();
         return Pages.of(
                 request,
                 FIELD,
                 page.listing.items.stream(),
                 Item::key,
-                item -> show(request, item, withVersions));
+                item -> show(request, item, withVersions, queues));
     }
 
-    private ObjectNode show(final Request request, final Item item, final boolean withVersions) {
+    private ObjectNode show(
+            final Request request,
+            final Item item,
+            final boolean withVersions,
+            final Map<String, String> queues) {
         final FunctionVersions versions = item.versions(request.tenant());
         final FunctionName name =
                 FunctionNames.parse(request.caller(), item.name, null)
                         .withQualifier(withVersions ? Qualifier.nameOf(item.version) : null);
         return Configuration.readForList(catalog, item.settings(request.tenant()))
-                .listed(
-                        StoredFunction.of(
-                                name, versions, catalog.documents.notesUnlessLost(versions)));
+                .listed(new StoredFunction(name, versions, catalog.files::notesUnlessLost), queues);
     }
 
     /** Returns the names of all the tenant's functions. */
@@ -178,7 +180,7 @@ final class FunctionLists {
 
     /** Returns how many log entries a node must have applied to see all acknowledged changes. */
     private long entries() {
-        return catalog.cell.ask(AdminClient::status).entries();
+        return catalog.admin.ask(AdminClient::status).entries();
     }
 
     /** Fetches a page from any node. Returns null if no node responds. */
@@ -208,7 +210,7 @@ final class FunctionLists {
                         "sizes",
                         withSizes);
         try {
-            return ControlJson.read(nodes.ask(request, null, TIMEOUT_MS), Page.class);
+            return ControlJson.read(catalog.nodes.ask(request, null, TIMEOUT_MS), Page.class);
         } catch (final IOException ex) {
             return null;
         }
@@ -235,7 +237,7 @@ final class FunctionLists {
     }
 
     private Usage usageThroughLog(final String name) {
-        final TenantInfo tenant = catalog.cell.ask(admin -> admin.describeTenant(name));
+        final TenantInfo tenant = catalog.admin.ask(admin -> admin.describeTenant(name));
         final List<FunctionSettings> functions = readThroughLog(name);
         return new Usage(
                 tenant == null ? -1 : tenant.concurrencyLimit(),
@@ -247,7 +249,7 @@ final class FunctionLists {
 
     /** Returns the functions and versions of a tenant whose names Lambda's API can express. */
     private List<FunctionSettings> readThroughLog(final String tenant) {
-        return catalog.cell.ask(AdminClient::listFunctions).stream()
+        return catalog.admin.ask(AdminClient::listFunctions).stream()
                 .map(FunctionInfo::settings)
                 .filter(one -> one.tenant().equals(tenant))
                 .filter(one -> one.name().matches("[\\w.-]+(:[0-9]+)?"))

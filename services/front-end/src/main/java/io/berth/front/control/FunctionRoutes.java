@@ -2,8 +2,13 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
-import io.berth.client.AdminVersions;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.Change;
+import io.berth.catalog.StoredFunction;
+import io.berth.client.DeployOptions;
+import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
+import io.berth.code.FunctionSetting;
 import io.berth.code.Manifest;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
@@ -13,9 +18,11 @@ import io.berth.front.http.Routes;
 import io.berth.json.Json;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The Lambda API routes for functions and their published versions. */
 final class FunctionRoutes {
@@ -29,20 +36,18 @@ final class FunctionRoutes {
 
     private final Catalog catalog;
     private final FunctionLists lists;
-    private final Deployments deployments;
     private final Consumer<String> log;
-    private final EventSettings events;
+    private final Downloads downloads;
 
     FunctionRoutes(
             final Catalog catalog,
             final FunctionLists lists,
             final Consumer<String> log,
-            final EventSettings events) {
-        this.events = events;
+            final Downloads downloads) {
+        this.downloads = downloads;
         this.log = log;
         this.catalog = catalog;
         this.lists = lists;
-        deployments = new Deployments(catalog);
     }
 
     void addTo(final Routes routes) {
@@ -68,14 +73,12 @@ final class FunctionRoutes {
             final FunctionName name = newName(request, input);
             final Warnings warnings = new Warnings();
             final Configuration wanted =
-                    Configuration.ofNew(name)
-                            .take(input, warnings)
-                            .takeLayers(catalog, name, input);
+                    Configuration.ofNew(catalog, name).take(name, input, warnings);
             final boolean publishes = input.isTrue("Publish");
             final Archive archive = upload.archive(input.object("Code"));
-            final String deadLetter = deadLetterOf(name, input);
+            checkDeadLetterQueue(name, input);
             final FunctionName deployed =
-                    deployments.deploy(
+                    deploy(
                             name,
                             publishes,
                             function -> {
@@ -83,12 +86,12 @@ final class FunctionRoutes {
                                     throw LambdaError.conflict(
                                             "Function already exist: " + name.name());
                                 }
-                                TagRoutes.add(function, input.texts("Tags"));
-                                return wanted.store(catalog, archive, warnings);
+                                if (!input.texts("Tags").isEmpty()) {
+                                    StoredFunction.addTags(function.tags(), input.texts("Tags"));
+                                }
+                                return wanted.store(archive, warnings);
                             });
-            if (!deadLetter.isEmpty()) {
-                setDeadLetter(name, deadLetter, warnings);
-            }
+
             return warnings.respond(
                     201,
                     pending(changed(deployed), warnings).put("FunctionArn", name.arn()),
@@ -126,31 +129,32 @@ final class FunctionRoutes {
         final FunctionName name = latest(FunctionNames.of(request));
         final Warnings warnings = new Warnings();
         final Input input = Input.of(request);
-        final String deadLetter = deadLetterOf(name, input);
+        checkDeadLetterQueue(name, input);
         update(name, input, null, false, warnings);
-        if (input.has(Configuration.DEAD_LETTER)) {
-            setDeadLetter(name, deadLetter, warnings);
-        }
+        // Sending the same queue again repairs an event store of release 0.3.
+        input.setting(FunctionSetting.DEAD_LETTER_QUEUE)
+                .ifPresent(arn -> catalog.events.copyDeadLetterQueue(name, arn));
         return warnings.respond(200, inProgress(changed(name), warnings), name, log);
     }
 
-    private String deadLetterOf(final FunctionName name, final Input input) {
-        final String arn = Configuration.deadLetterOf(input);
-        if (!arn.isEmpty()) {
-            events.checkDeadLetter(name, arn);
-        }
-        return arn;
+    private void checkDeadLetterQueue(final FunctionName name, final Input input) {
+        final String arn = input.setting(FunctionSetting.DEAD_LETTER_QUEUE).orElse("");
+        StoreErrors.call(
+                () -> {
+                    catalog.events.checkDeadLetterQueue(name.tenant(), arn);
+                    return arn;
+                });
     }
 
-    /** The function has already changed, so a failure here must not fail the request. */
-    private void setDeadLetter(final FunctionName name, final String arn, final Warnings warnings) {
-        try {
-            events.setDeadLetter(name, arn);
-        } catch (final LambdaError failure) {
-            warnings.add(
-                    "DeadLetterConfig has no effect until you send it again: "
-                            + failure.getMessage());
-        }
+    /** Returns the name of the published version, or else that of the function. */
+    private FunctionName deploy(
+            final FunctionName name,
+            final boolean publishes,
+            final Function<StoredFunction, FunctionSettings> plan) {
+        final DeployOptions options = publishes ? DeployOptions.PUBLISH : DeployOptions.NONE;
+        final int version =
+                catalog.change(name, function -> new Change.Deploy(plan.apply(function), options));
+        return publishes ? name.withQualifier(Qualifier.nameOf(version)) : name;
     }
 
     private Response updateCode(final Request request) {
@@ -160,7 +164,7 @@ final class FunctionRoutes {
             final Archive archive = upload.archive(input);
             final boolean publishes = input.isTrue("Publish");
             if (input.isTrue("DryRun")) {
-                catalog.read(name).checkRevision(input);
+                input.checkRevision(catalog.read(name));
                 return Response.json(200, whole(name));
             }
             final Warnings warnings = new Warnings();
@@ -181,16 +185,15 @@ final class FunctionRoutes {
             final Archive archive,
             final boolean publishes,
             final Warnings warnings) {
-        return deployments.deploy(
+        return deploy(
                 name,
                 publishes,
                 function -> {
-                    function.checkRevision(input);
+                    input.checkRevision(function);
                     function.revise();
                     return Configuration.read(catalog, function)
-                            .take(input, warnings)
-                            .takeLayers(catalog, name, input)
-                            .store(catalog, archive, warnings);
+                            .take(name, input, warnings)
+                            .store(archive, warnings);
                 });
     }
 
@@ -199,30 +202,23 @@ final class FunctionRoutes {
         final Input input = Input.of(request);
         input.refuse("PublishTo");
         final String description = input.text("Description", 256);
-        final AtomicInteger next = new AtomicInteger();
+
         final int number =
                 catalog.change(
                         name,
                         function -> {
-                            function.checkRevision(input);
+                            input.checkRevision(function);
                             final Configuration current = Configuration.read(catalog, function);
                             checkCode(input.text("CodeSha256", 256), current.codeSha256());
-                            if (deployments.makesVersion(function, current.settings())) {
-                                function.advanceRevision();
-                            }
-                            next.set(function.versions().nextVersion());
+                            final Optional<StoredFunction> next = catalog.nextVersion(function);
+                            next.ifPresent(any -> function.advanceRevision());
                             if (description != null) {
-                                function.as(Qualifier.nameOf(next.get()))
-                                        .edit()
-                                        .put("Description", description);
+                                next.ifPresent(one -> one.edit().put("Description", description));
                             }
-                            return AdminVersions::publish;
+                            return Change.PUBLISH;
                         });
         final FunctionName version = name.withQualifier(Qualifier.nameOf(number));
-        if (description != null && number != next.get()) {
-            // No version was created. Storing the notes again drops the unused description.
-            catalog.change(name, function -> Catalog.Change.NOTES);
-        }
+
         final ObjectNode published = whole(version);
         final Warnings warnings = new Warnings();
         if (UnusedSettings.warnOfVersion(published, warnings)) {
@@ -268,16 +264,18 @@ final class FunctionRoutes {
 
     private Response download(final Request request) {
         final Manifest manifest =
-                catalog.documents.manifest(
+                catalog.files.manifest(
                         catalog.describe(catalog.read(FunctionNames.of(request))).settings());
         if (manifest == null) {
-            throw StoredFunction.noResource();
+            throw Input.noResource();
         }
-        return Response.streamed(200, "application/zip", catalog.documents.download(manifest));
+        return Response.streamed(
+                200, "application/zip", downloads.of(manifest.tenant(), manifest.archive()));
     }
 
     private Response versions(final Request request) {
         final StoredFunction function = catalog.readForList(FunctionNames.of(request)).existing();
+        final Map<String, String> queues = new HashMap<>();
         return Pages.of(
                 request,
                 "Versions",
@@ -285,39 +283,21 @@ final class FunctionRoutes {
                 one -> Pages.keyOf(one.name().inCluster()),
                 one ->
                         Configuration.readForList(catalog, catalog.describe(one).settings())
-                                .listed(one));
+                                .listed(one, queues));
     }
 
     private Response delete(final Request request) {
         final FunctionName name = FunctionNames.of(request);
         if (name.qualifier() == null) {
-            catalog.delete(name);
+            catalog.read(name).existing();
         } else if (name.isLatest()) {
             throw LambdaError.invalidParameter(
                     "$LATEST version cannot be deleted without deleting the function.");
         } else if (Qualifier.isAlias(name.qualifier())) {
             throw LambdaError.invalidParameter("An alias is deleted with DeleteAlias.");
-        } else {
-            catalog.change(name, FunctionRoutes::deletion);
         }
-        events.onDeleted(name);
+        catalog.delete(name);
         return Response.empty(204);
-    }
-
-    /** Returns the change that deletes a version or alias. A missing one is not an error. */
-    static Catalog.Change deletion(final StoredFunction function) {
-        if (!function.existing().exists()) {
-            return Catalog.Change.NOTES;
-        }
-        final Qualifier what = function.qualifier();
-        final List<String> aliases = function.versions().aliasesOf(what.route().version());
-        if (!what.isAlias() && !aliases.isEmpty()) {
-            throw LambdaError.conflict(
-                    "Unable to delete version because the following aliases reference it: "
-                            + aliases);
-        }
-        function.notes().remove(what.name());
-        return (cell, read) -> cell.delete(read, what);
     }
 
     private ObjectNode whole(final FunctionName name) {

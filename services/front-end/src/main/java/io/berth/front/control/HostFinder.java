@@ -2,7 +2,9 @@ package io.berth.front.control;
 
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
 import io.berth.catalog.SiteCatalog;
+import io.berth.catalog.StoredFunction;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.front.gateway.GatewayErrors;
@@ -73,7 +75,7 @@ final class HostFinder {
     }
 
     private Sites sitesOf(final String tenant) {
-        final String digest = catalog.cell.ask(admin -> admin.documents().read(tenant));
+        final String digest = catalog.admin.ask(admin -> admin.documents().read(tenant));
         final Sites before = byTenant.getOrDefault(tenant, new Sites("", Map.of(), Map.of()));
         if (before.digest.equals(digest)) {
             return before;

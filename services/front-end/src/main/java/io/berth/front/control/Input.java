@@ -1,11 +1,15 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.catalog.StoredFunction;
+import io.berth.code.FunctionSetting;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.json.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -186,5 +190,35 @@ public record Input(JsonNode json) {
 
     private static String member(final String field) {
         return Character.toLowerCase(field.charAt(0)) + field.substring(1);
+    }
+
+    void checkRevision(final StoredFunction function) {
+        checkRevision(
+                text("RevisionId", Integer.MAX_VALUE), function::isCurrent, "GetFunction/GetAlias");
+    }
+
+    static void checkRevision(
+            final String said, final Predicate<String> isValid, final String reader) {
+        if (said != null && !isValid.test(said)) {
+            throw new LambdaError(
+                    412,
+                    "PreconditionFailedException",
+                    "The Revision Id provided does not match the latest Revision Id. Call the "
+                            + reader
+                            + " API to retrieve the latest Revision Id");
+        }
+    }
+
+    static LambdaError noResource() {
+        return LambdaError.notFound("The resource you requested does not exist.");
+    }
+
+    /** Returns the new value of a setting, which is empty to remove it, if the request has one. */
+    Optional<String> setting(final FunctionSetting setting) {
+        final String field = setting.path.getMatchingProperty();
+        final Input parent = setting.path.tail().matches() ? this : object(field);
+        final String value =
+                parent.text(setting.path.last().getMatchingProperty(), setting.maxLength);
+        return has(field) ? Optional.of(Objects.toString(value, "")) : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.Catalog;
 import io.berth.catalog.LayerCatalog;
 import io.berth.catalog.LayerVersion;
 import io.berth.code.LayerName;
@@ -24,10 +25,10 @@ final class LayerPolicyRoutes {
     private static final int LONGEST = 1_024;
     private static final int MAX_LENGTH = 20 << 10;
 
-    private final Layers layers;
+    private final Catalog catalog;
 
     LayerPolicyRoutes(final Catalog catalog) {
-        layers = catalog.layers;
+        this.catalog = catalog;
     }
 
     void addTo(final Routes routes) {
@@ -39,7 +40,7 @@ final class LayerPolicyRoutes {
     private Response get(final Request request) {
         final LayerName name = LayerRoutes.versionOf(request);
         final LayerVersion version =
-                layers.use(catalog -> catalog.find(request.caller().tenant(), name))
+                catalog.layers(layers -> layers.find(request.caller().tenant(), name))
                         .orElseThrow(() -> notFound(name));
         if (version.policy().isEmpty()) {
             throw noPolicy();
@@ -96,9 +97,9 @@ final class LayerPolicyRoutes {
     private LayerVersion change(final Request request, final Consumer<Map<String, String>> edit) {
         final LayerName name = LayerRoutes.versionOf(request);
         final String tenant = request.caller().tenant();
-        return layers.use(
-                        catalog ->
-                                catalog.changePolicy(
+        return catalog.layers(
+                        layers ->
+                                layers.changePolicy(
                                         tenant,
                                         name.name(),
                                         name.version(),
@@ -110,7 +111,7 @@ final class LayerPolicyRoutes {
             final Request request,
             final LayerVersion version,
             final Consumer<Map<String, String>> edit) {
-        StoredFunction.checkRevision(
+        Input.checkRevision(
                 request.query(REVISION), version.revisionId()::equals, "GetLayerPolicy");
         final Map<String, String> statements = new LinkedHashMap<>(version.policy());
         edit.accept(statements);

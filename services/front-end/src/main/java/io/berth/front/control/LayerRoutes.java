@@ -1,6 +1,7 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.catalog.Catalog;
 import io.berth.catalog.LayerVersion;
 import io.berth.catalog.LayerVersion.Details;
 import io.berth.code.Archive;
@@ -49,12 +50,12 @@ final class LayerRoutes {
                     + "nodejs26.x, python3.13, python3.14, nodejs16.x, python3.15, provided.al2, nodejs4.3-edge, "
                     + "nodejs18.x, ruby3.2, python3.4, ruby3.3, ruby3.4, ruby2.5, python3.6, python2.7";
 
-    private final Layers layers;
-    private final Documents documents;
+    private final Catalog catalog;
+    private final Downloads downloads;
 
-    LayerRoutes(final Catalog catalog) {
-        layers = catalog.layers;
-        documents = catalog.documents;
+    LayerRoutes(final Catalog catalog, final Downloads downloads) {
+        this.catalog = catalog;
+        this.downloads = downloads;
     }
 
     void addTo(final Routes routes) {
@@ -70,7 +71,8 @@ final class LayerRoutes {
     }
 
     private static String nameOf(final Request request) {
-        return Layers.parse(Input.matching(request.parameter("name"), "LayerName", NAME)).name();
+        return FunctionLayers.parse(Input.matching(request.parameter("name"), "LayerName", NAME))
+                .name();
     }
 
     /** Returns the version in the request's path, with the caller's region. */
@@ -92,9 +94,9 @@ final class LayerRoutes {
             final Details details = detailsOf(input);
             final Archive archive = upload.archive(input.object("Content"));
             final LayerVersion published =
-                    layers.use(
-                            catalog ->
-                                    catalog.publish(
+                    catalog.layers(
+                            layers ->
+                                    layers.publish(
                                             request.caller().tenant(), name, archive, details));
             return Response.json(201, whole(request, published));
         }
@@ -141,7 +143,7 @@ final class LayerRoutes {
                     "Arn",
                     "satisfy regular expression pattern: " + FunctionLayers.VERSION_ARN);
         }
-        return get(request, Layers.parse(arn));
+        return get(request, FunctionLayers.parse(arn));
     }
 
     private Response get(final Request request, final LayerName name) {
@@ -151,18 +153,18 @@ final class LayerRoutes {
     private Response download(final Request request) {
         final String archive = find(request, versionOf(request)).layer().archive();
         return Response.streamed(
-                200, "application/zip", documents.download(request.caller().tenant(), archive));
+                200, "application/zip", downloads.of(request.caller().tenant(), archive));
     }
 
     private LayerVersion find(final Request request, final LayerName name) {
-        return layers.use(catalog -> catalog.find(request.caller().tenant(), name))
-                .orElseThrow(StoredFunction::noResource);
+        return catalog.layers(layers -> layers.find(request.caller().tenant(), name))
+                .orElseThrow(Input::noResource);
     }
 
     private Response delete(final Request request) {
         final LayerName name = versionOf(request);
-        layers.use(
-                catalog -> catalog.delete(request.caller().tenant(), name.name(), name.version()));
+        catalog.layers(
+                layers -> layers.delete(request.caller().tenant(), name.name(), name.version()));
         return Response.empty(204);
     }
 
@@ -201,7 +203,7 @@ final class LayerRoutes {
                         request.query("CompatibleArchitecture"),
                         "CompatibleArchitecture",
                         Details.ARCHITECTURES.toArray(String[]::new));
-        return layers.use(catalog -> catalog.list(request.caller().tenant())).stream()
+        return catalog.layers(layers -> layers.list(request.caller().tenant())).stream()
                 .filter(one -> one.details().declares(runtime, architecture));
     }
 

@@ -2,6 +2,8 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
@@ -40,7 +42,7 @@ final class PolicyRoutes {
     private Response get(final Request request) {
         final StoredFunction function = catalog.read(FunctionNames.of(request));
         if (function.note(POLICY).isEmpty()) {
-            throw StoredFunction.noResource();
+            throw Input.noResource();
         }
         final ObjectNode policy = Json.object().put("Version", "2012-10-17").put("Id", "default");
         function.note(POLICY).forEach(policy.putArray("Statement")::add);
@@ -57,7 +59,7 @@ final class PolicyRoutes {
         }
         final String id = input.text("StatementId", 100, "([a-zA-Z0-9-_]+)");
         final ObjectNode statement = statement(id, name, input);
-        catalog.change(
+        catalog.edit(
                 name,
                 function -> {
                     final ObjectNode statements =
@@ -75,7 +77,6 @@ final class PolicyRoutes {
                                 "PolicyLengthExceededException",
                                 "A policy has at most " + MAX_BYTES + " bytes.");
                     }
-                    return Catalog.Change.NOTES;
                 });
         final Warnings warnings = new Warnings();
         warnings.add("the policy has no effect: access keys alone decide who may call a function");
@@ -85,7 +86,7 @@ final class PolicyRoutes {
 
     private Response remove(final Request request) {
         final String id = request.parameter("id");
-        catalog.change(
+        catalog.edit(
                 FunctionNames.of(request),
                 function -> {
                     if (!function.versions().exists()) {
@@ -98,14 +99,13 @@ final class PolicyRoutes {
                                         ? "No policy is associated with the given resource."
                                         : "Statement " + id + " is not found in resource policy.");
                     }
-                    return Catalog.Change.NOTES;
                 });
         return Response.empty(204);
     }
 
     private static ObjectNode statements(final StoredFunction function, final String revisionId) {
         function.aliasOrVersion();
-        StoredFunction.checkRevision(
+        Input.checkRevision(
                 revisionId,
                 function.note(POLICY).isEmpty()
                         ? function::isCurrent

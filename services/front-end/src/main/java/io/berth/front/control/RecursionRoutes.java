@@ -1,16 +1,16 @@
 package io.berth.front.control;
 
 import io.berth.aws.FunctionName;
-import io.berth.code.Manifest;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.RecursionPolicies;
-import io.berth.front.invoke.RecursionPolicies.Policy;
 import io.berth.json.Json;
-import java.util.function.Supplier;
 
 /** The Lambda API routes for a function's recursion setting, which all its versions share. */
 final class RecursionRoutes {
@@ -33,18 +33,13 @@ final class RecursionRoutes {
     }
 
     private Response get(final Request request) {
-        return answer(policyOf(nameOf(request)) == Policy.TERMINATE ? TERMINATE : ALLOW);
+        return answer(policyOf(nameOf(request)) == Recursion.TERMINATE ? TERMINATE : ALLOW);
     }
 
     private Response put(final Request request) {
         final FunctionName name = nameOf(request);
         final String value = Input.of(request).require(FIELD).choice(FIELD, TERMINATE, ALLOW);
-        catalog.change(
-                name,
-                function -> {
-                    function.existing().edit().put(FIELD, value);
-                    return Catalog.Change.NOTES;
-                });
+        catalog.edit(name, function -> function.existing().allowRecursion(value.equals(ALLOW)));
         policies.forget(name);
         return answer(value);
     }
@@ -62,21 +57,9 @@ final class RecursionRoutes {
         return Response.json(200, Json.object().put(FIELD, value));
     }
 
-    private Policy policyOf(final FunctionName name) {
+    private Recursion policyOf(final FunctionName name) {
         final StoredFunction function = catalog.read(name).existing();
-        return policyOf(
-                function, () -> catalog.documents.manifest(catalog.describe(function).settings()));
-    }
-
-    /**
-     * @param manifest supplies the manifest of the version in question, or null if it has none.
-     */
-    static Policy policyOf(final StoredFunction function, final Supplier<Manifest> manifest) {
-        final String set = function.as(null).note(FIELD).asText();
-        if (!set.isEmpty()) {
-            return set.equals(ALLOW) ? Policy.ALLOW : Policy.TERMINATE;
-        }
-        final Manifest code = manifest.get();
-        return code != null && code.options().isLegacy() ? Policy.LEGACY : Policy.TERMINATE;
+        return function.recursion(
+                () -> catalog.files.manifest(catalog.describe(function).settings()));
     }
 }

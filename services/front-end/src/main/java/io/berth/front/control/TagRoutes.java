@@ -2,6 +2,8 @@ package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
@@ -16,7 +18,6 @@ import java.util.function.Function;
 public final class TagRoutes {
     static final String TAGS = "Tags";
     private static final String PATH = "/2017-03-31/tags/{name}";
-    private static final int MOST = 50;
 
     /** Lambda's ARN pattern, which error messages quote. Berth also accepts names with a dot. */
     private static final String RESOURCE =
@@ -26,9 +27,9 @@ public final class TagRoutes {
                     + "|capacity-provider:[a-zA-Z0-9-_]+)";
 
     private final Catalog catalog;
-    private final EventSettings events;
+    private final MappingTags events;
 
-    TagRoutes(final Catalog catalog, final EventSettings events) {
+    TagRoutes(final Catalog catalog, final MappingTags events) {
         this.events = events;
         this.catalog = catalog;
     }
@@ -46,7 +47,7 @@ public final class TagRoutes {
                         TAGS,
                         isMapping(request)
                                 ? events.tagsOf(request.caller(), request.parameter("name"))
-                                : tagsOf(catalog.read(nameOf(request)).existing())));
+                                : catalog.read(nameOf(request)).existing().tags()));
     }
 
     private Response tag(final Request request) {
@@ -55,7 +56,7 @@ public final class TagRoutes {
         if (tags.isEmpty()) {
             throw LambdaError.invalidParameter("Tags must have at least one entry.");
         }
-        return change.apply(own -> add(own, tags));
+        return change.apply(own -> StoredFunction.addTags(own, tags));
     }
 
     private Response untag(final Request request) {
@@ -73,12 +74,11 @@ public final class TagRoutes {
             if (name == null) {
                 events.changeTags(request.caller(), request.parameter("name"), change);
             } else {
-                catalog.change(
+                catalog.edit(
                         name,
                         function -> {
-                            change.accept(tagsOf(function.existing()));
+                            change.accept(function.existing().tags());
                             function.advanceRevision();
-                            return Catalog.Change.NOTES;
                         });
             }
             return Response.empty(204);
@@ -87,31 +87,6 @@ public final class TagRoutes {
 
     private static boolean isMapping(final Request request) {
         return request.parameter("name").matches("arn:.+:event-source-mapping:[\\p{XDigit}-]{36}");
-    }
-
-    static void add(final StoredFunction function, final Map<String, String> tags) {
-        if (!tags.isEmpty()) {
-            add(tagsOf(function), tags);
-        }
-    }
-
-    /** Adds tags to those of a resource, within Lambda's limits. */
-    public static void add(final ObjectNode own, final Map<String, String> tags) {
-        tags.forEach(
-                (key, value) -> {
-                    if (key.isEmpty() || key.length() > 128 || value.length() > 256) {
-                        throw LambdaError.invalidParameter(
-                                "A tag has a key of 1 to 128 characters and a value of at most 256.");
-                    }
-                    if (own.put(key, value).size() > MOST) {
-                        throw LambdaError.invalidParameter(
-                                "Number of tags exceeds resource tag limit.");
-                    }
-                });
-    }
-
-    private static ObjectNode tagsOf(final StoredFunction function) {
-        return function.edit().withObjectProperty(TAGS);
     }
 
     private static FunctionName nameOf(final Request request) {

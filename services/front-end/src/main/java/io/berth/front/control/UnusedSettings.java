@@ -1,11 +1,13 @@
 package io.berth.front.control;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.FunctionSetting;
 import io.berth.front.http.LambdaError;
 import io.berth.wire.Qualifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Handles the fields of a function that Berth does not implement. One that a function can do
@@ -34,8 +36,6 @@ final class UnusedSettings {
             Set.of(
                     "Architectures",
                     "Code",
-                    Configuration.DEAD_LETTER,
-                    "Description",
                     "DryRun",
                     "Environment",
                     "EphemeralStorage",
@@ -84,6 +84,10 @@ final class UnusedSettings {
                         .propertyStream()
                         .map(Map.Entry::getKey)
                         .filter(field -> !KNOWN.contains(field) && input.isSet(field))
+                        .filter(
+                                field ->
+                                        Stream.of(FunctionSetting.values())
+                                                .noneMatch(one -> one.path.matchesProperty(field)))
                         .toList();
         if (!unknown.isEmpty()) {
             warnings.add("these parameters have no effect: " + String.join(", ", unknown));

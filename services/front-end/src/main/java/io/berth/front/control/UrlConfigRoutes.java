@@ -1,8 +1,13 @@
 package io.berth.front.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.berth.catalog.StoredUrl.CORS;
+import static io.berth.catalog.StoredUrl.MODE;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.StoredFunction;
+import io.berth.catalog.StoredUrl;
 import io.berth.front.host.HostContent;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
@@ -13,21 +18,11 @@ import io.berth.front.url.FunctionUrl;
 import io.berth.front.url.UrlDirectory;
 import io.berth.front.url.UrlSettings;
 import io.berth.json.Json;
-import io.berth.routes.Cors;
-import java.net.URL;
-import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 
 /** The Lambda API routes that configure function URLs. */
 final class UrlConfigRoutes {
     private static final String PATH = "/2021-10-31/functions/{name}/url";
-    static final String URL = "Url";
-    static final String ID = "Id";
-    static final String HAS_HOST = "HasHost";
-    private static final String MODE = "InvokeMode";
-    private static final String CORS = "Cors";
-    static final String MODIFIED = "LastModifiedTime";
 
     private final Catalog catalog;
 
@@ -45,47 +40,30 @@ final class UrlConfigRoutes {
 
     private Response create(final Request request) {
         final FunctionName name = nameOf(request);
-        final ObjectNode url = withNewId(settings(Input.of(request).require("AuthType")));
-        catalog.change(
+        final ObjectNode settings = settings(Input.of(request).require("AuthType"));
+        catalog.edit(
                 name,
                 function -> {
-                    if (existing(function).edit().putIfAbsent(URL, url) != null) {
+                    if (existing(function).url().exists()) {
                         throw LambdaError.conflict(
                                 "Failed to create function url config for [functionArn = "
                                         + name.arn()
                                         + "]. Error message:  FunctionUrlConfig exists for this Lambda function");
                     }
-                    return Catalog.Change.NOTES;
+                    function.url().edit().setAll(settings);
                 });
-        return Response.json(201, show(request, name, url).without(MODIFIED));
-    }
-
-    static ObjectNode withNewId(final ObjectNode url) {
-        return url.put(ID, UUID.randomUUID().toString().replace("-", ""))
-                .put(HAS_HOST, true)
-                .set("CreationTime", url.get(MODIFIED));
+        return Response.json(201, show(request, catalog.read(name)).without(StoredUrl.MODIFIED));
     }
 
     private Response update(final Request request) {
         final FunctionName name = nameOf(request);
         final ObjectNode settings = settings(Input.of(request));
-        catalog.change(
-                name,
-                function -> {
-                    urlOf(existing(function)).setAll(settings);
-                    return Catalog.Change.NOTES;
-                });
-        return Response.json(200, show(request, name, urlOf(catalog.read(name))));
+        catalog.edit(name, function -> urlOf(existing(function)).edit().setAll(settings));
+        return Response.json(200, show(request, catalog.read(name)));
     }
 
     private Response delete(final Request request) {
-        catalog.change(
-                nameOf(request),
-                function -> {
-                    urlOf(function);
-                    function.edit().remove(URL);
-                    return Catalog.Change.NOTES;
-                });
+        catalog.edit(nameOf(request), function -> urlOf(function).delete());
         return Response.empty(204);
     }
 
@@ -98,21 +76,17 @@ final class UrlConfigRoutes {
         return Pages.of(
                 request,
                 "FunctionUrlConfigs",
-                function.withAliases().stream().filter(one -> one.note(URL).isObject()),
+                function.withAliases().stream().filter(one -> one.url().exists()),
                 one -> one.name().inCluster(),
                 one -> whole(request, one));
     }
 
     /** Returns the ID and settings of the function's URL, or null if it has no URL. */
     static UrlDirectory.Entry entryOf(final StoredFunction function) {
-        final JsonNode url = function.note(URL);
-        return url.isObject()
+        final StoredUrl url = function.url();
+        return url.exists()
                 ? new UrlDirectory.Entry(
-                        url.path(ID).asText(),
-                        new UrlSettings(
-                                url.path("AuthType").asText().equals("NONE"),
-                                url.path(MODE).asText().equals("RESPONSE_STREAM"),
-                                Cors.of(url.path(CORS))))
+                        url.id(), new UrlSettings(url.isPublic(), url.isStreamed(), url.cors()))
                 : null;
     }
 
@@ -124,20 +98,12 @@ final class UrlConfigRoutes {
                 : new HostContent.OfUrl(
                         new FunctionUrl(function.name(), url.id()),
                         url.settings(),
-                        isSecret(function.note(URL)));
-    }
-
-    /**
-     * Returns whether a public URL is older than hosts, so that its owner counts on its random ID.
-     */
-    static boolean isSecret(final JsonNode url) {
-        return url.path("AuthType").asText().equals("NONE") && !url.path(HAS_HOST).asBoolean();
+                        function.url().isSecret());
     }
 
     private static ObjectNode settings(final Input input) {
         final ObjectNode url =
                 Json.object()
-                        .put(MODIFIED, Instant.now().toString())
                         .put("AuthType", input.choice("AuthType", "NONE", "AWS_IAM"))
                         .put(MODE, input.choice(MODE, "RESPONSE_STREAM", "BUFFERED"));
         if (input.has(CORS)) {
@@ -162,30 +128,21 @@ final class UrlConfigRoutes {
     }
 
     private static ObjectNode whole(final Request request, final StoredFunction function) {
-        final ObjectNode json = show(request, function.name(), urlOf(function));
+        final ObjectNode json = show(request, function);
         return json.put(MODE, json.path(MODE).asText("BUFFERED"));
     }
 
-    private static ObjectNode show(
-            final Request request, final FunctionName name, final ObjectNode url) {
-        return url.deepCopy()
-                .put("FunctionArn", name.arn())
-                .put(
-                        "FunctionUrl",
-                        request.baseUrl()
-                                + new FunctionUrl(name, url.path(ID).asText()).path()
-                                + '/')
-                .remove(
-                        url.path(CORS).isEmpty()
-                                ? List.of(ID, HAS_HOST, CORS)
-                                : List.of(ID, HAS_HOST));
+    private static ObjectNode show(final Request request, final StoredFunction function) {
+        final ObjectNode json = urlOf(function).fields().put("FunctionArn", function.name().arn());
+        json.put("FunctionUrl", request.baseUrl() + function.url().path());
+        return json.path(CORS).isEmpty() ? json.without(CORS) : json;
     }
 
-    private static ObjectNode urlOf(final StoredFunction function) {
-        if (function.note(URL) instanceof final ObjectNode url) {
-            return url;
+    private static StoredUrl urlOf(final StoredFunction function) {
+        if (!function.url().exists()) {
+            throw Input.noResource();
         }
-        throw StoredFunction.noResource();
+        return function.url();
     }
 
     private static StoredFunction existing(final StoredFunction function) {

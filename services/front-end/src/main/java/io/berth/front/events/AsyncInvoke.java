@@ -3,6 +3,7 @@ package io.berth.front.events;
 import io.berth.aws.FunctionName;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
+import io.berth.front.control.StoreErrors;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;

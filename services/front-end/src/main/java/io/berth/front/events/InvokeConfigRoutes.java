@@ -3,9 +3,7 @@ package io.berth.front.events;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.concurrent.TenantPool;
-import io.berth.errors.Failure;
 import io.berth.events.EventClient;
-import io.berth.events.EventStoreException;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Outcome;
 import io.berth.events.QueueArn;
@@ -13,6 +11,7 @@ import io.berth.events.RetryPolicy;
 import io.berth.events.Target;
 import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
+import io.berth.front.control.StoreErrors;
 import io.berth.front.http.Caller;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
@@ -23,9 +22,6 @@ import io.berth.json.Json;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -49,22 +45,14 @@ final class InvokeConfigRoutes {
     private static final int MAX_DESTINATION = 350;
     private static final int THREADS = 4;
 
-    /** How long the deletion of a function waits for that of its configurations. */
-    private static final long REMOVAL_WAIT_MS = 250;
-
     private final EventClient store;
     private final Predicate<FunctionName> exists;
-    private final Consumer<String> log;
     private final TenantPool threads = new TenantPool("berth-front-invoke-configs", THREADS);
 
     /** {@code exists} asks the cluster for a function, version or alias; it may block. */
-    InvokeConfigRoutes(
-            final EventClient store,
-            final Predicate<FunctionName> exists,
-            final Consumer<String> log) {
+    InvokeConfigRoutes(final EventClient store, final Predicate<FunctionName> exists) {
         this.store = store;
         this.exists = exists;
-        this.log = log;
     }
 
     void addTo(final Routes routes) {
@@ -201,53 +189,6 @@ final class InvokeConfigRoutes {
         }
         StoreErrors.check(outcome);
         return Response.empty(204);
-    }
-
-    /**
-     * Removes the configurations of a deleted function, version or alias. It never throws, and
-     * continues in the background if the store does not respond at once.
-     */
-    void onDeleted(final FunctionName name) {
-        final long deletedAtMs = System.currentTimeMillis();
-        final CompletableFuture<Void> removal = new CompletableFuture<>();
-        try {
-            threads.of(name.tenant()).execute(() -> remove(name, deletedAtMs, removal));
-            removal.completeOnTimeout(null, REMOVAL_WAIT_MS, TimeUnit.MILLISECONDS).join();
-        } catch (final Failure busy) {
-            logLeftOver(name, busy);
-        }
-    }
-
-    private void remove(
-            final FunctionName name,
-            final long deletedAtMs,
-            final CompletableFuture<Void> removal) {
-        try {
-            if (name.qualifier() == null) {
-                StoreErrors.ifStoreExists(
-                        () -> store.setDeadLetter(name.tenant(), name.name(), ""));
-            }
-            for (final InvokeConfig config : read(name).orElse(List.of())) {
-                // Once the deletion has returned, the name may be in use again.
-                final boolean isOfSuccessor =
-                        removal.isDone() && config.modifiedAtMs() > deletedAtMs;
-                if (!isOfSuccessor && (name.qualifier() == null || belongsTo(config, name))) {
-                    store.deleteConfig(config.target());
-                }
-            }
-
-        } catch (final EventStoreException failure) {
-            logLeftOver(name, failure);
-        } finally {
-            removal.complete(null);
-        }
-    }
-
-    private void logLeftOver(final FunctionName name, final RuntimeException cause) {
-        log.accept(
-                ("%s/%s is deleted, but any event invoke configuration remains until 'berth events"
-                                + " config --reset' removes it: %s")
-                        .formatted(name.tenant(), name.inCluster(), cause.getMessage()));
     }
 
     private Optional<List<InvokeConfig>> read(final FunctionName name) {

@@ -3,13 +3,13 @@ package io.berth.front.events;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.StoredFunction;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.QueueArn;
 import io.berth.events.Target;
 import io.berth.front.control.Input;
-import io.berth.front.control.TagRoutes;
 import io.berth.front.http.Caller;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
@@ -62,7 +62,8 @@ final class MappingJson {
                         "",
                         0);
         return withTags(
-                update(caller, defaults, input), tags -> TagRoutes.add(tags, input.texts(TAGS)));
+                update(caller, defaults, input),
+                tags -> StoredFunction.addTags(tags, input.texts(TAGS)));
     }
 
     private static Mapping.Source sourceOf(final Input input, final UUID id) {

@@ -12,6 +12,7 @@ import io.berth.events.SourceClient;
 import io.berth.events.Target;
 import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
+import io.berth.front.control.StoreErrors;
 import io.berth.front.http.Caller;
 import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;

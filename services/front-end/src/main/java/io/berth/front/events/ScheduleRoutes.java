@@ -9,6 +9,7 @@ import io.berth.events.Page;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.front.control.Input;
+import io.berth.front.control.StoreErrors;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;

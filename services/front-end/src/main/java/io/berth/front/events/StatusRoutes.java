@@ -8,6 +8,7 @@ import io.berth.events.EventInfo;
 import io.berth.events.EventState;
 import io.berth.events.Page;
 import io.berth.events.QueueInfo;
+import io.berth.front.control.StoreErrors;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;

@@ -4,6 +4,7 @@ import io.berth.concurrent.TenantPool;
 import io.berth.events.UsageClient;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageGap;
+import io.berth.front.control.StoreErrors;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;

@@ -2,9 +2,13 @@ package io.berth.front.http;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.FunctionName;
+import io.berth.catalog.ChangeRejected;
+import io.berth.code.LayerName;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.json.Json;
+import io.berth.wire.Qualifier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +50,9 @@ public final class LambdaError extends RuntimeException {
     /** Returns Lambda's form of an expected error, or null for any other exception. */
     public static LambdaError of(final Throwable error) {
         final String message = error.getMessage();
+        if (error instanceof final ChangeRejected rejected) {
+            return ofChange(rejected, rejected.function);
+        }
         if (error instanceof final Failure failure) {
             return switch (failure.kind()) {
                 case NOT_FOUND -> notFound(message);
@@ -59,9 +66,38 @@ public final class LambdaError extends RuntimeException {
             };
         }
         if (error instanceof UserError) {
-            return invalidParameter(message);
+            return error.getCause() instanceof LayerName.Foreign
+                    ? denied(message)
+                    : invalidParameter(message);
         }
         return error instanceof final LambdaError own ? own : null;
+    }
+
+    private static LambdaError ofChange(final ChangeRejected rejected, final FunctionName name) {
+        return switch (rejected.reason) {
+            case UNKNOWN_FUNCTION -> of(name.notFound());
+            case ALREADY_EXISTS ->
+                    conflict(
+                            "The operation cannot be performed at this time. An update is in progress for resource: "
+                                    + name.arn());
+            case PROVISIONED_TOO_HIGH ->
+                    invalidParameter(
+                            "The provisioned concurrency of all versions may not exceed the function's reserved concurrency, "
+                                    + "or the account's limit.");
+            case TOO_MANY_FUNCTIONS, TOO_MANY_TENANTS, TOO_MANY_LABELS ->
+                    new LambdaError(
+                            400,
+                            "CodeStorageExceededException",
+                            "A cluster limit is reached (%s). A function has at most %s versions and %s aliases."
+                                    .formatted(
+                                            rejected.reason,
+                                            Qualifier.MAX_VERSIONS,
+                                            Qualifier.MAX_ALIASES));
+            case INVALID_ARGUMENT, RESERVED_TOO_HIGH ->
+                    invalidParameter(
+                            "The cluster does not accept this name or value for " + name.arn());
+            default -> service("The cluster rejected the change: " + rejected.reason);
+        };
     }
 
     public static LambdaError invalidParameter(final String message) {

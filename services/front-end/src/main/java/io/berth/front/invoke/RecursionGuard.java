@@ -1,10 +1,10 @@
 package io.berth.front.invoke;
 
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.front.http.LambdaError;
-import io.berth.front.invoke.RecursionPolicies.Policy;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
 import io.berth.metrics.Samples;
@@ -72,8 +72,9 @@ public final class RecursionGuard implements Invoker {
     }
 
     /** Throws unless the loop may continue, and returns the trace with which it does. */
-    private TraceHeader admit(final Invocation call, final Policy policy, final TraceHeader trace) {
-        if (policy == Policy.TERMINATE) {
+    private TraceHeader admit(
+            final Invocation call, final Recursion policy, final TraceHeader trace) {
+        if (policy == Recursion.TERMINATE) {
             stopped.increment();
             notes.add(call, null, "stopped a recursive loop: " + LOOP + ". " + REMEDY);
             throw new LambdaError(
@@ -82,7 +83,7 @@ public final class RecursionGuard implements Invoker {
                     "A recursive loop was stopped at %s: %s. %s"
                             .formatted(call.function().arn(), LOOP, REMEDY));
         }
-        if (policy == Policy.LEGACY) {
+        if (policy == Recursion.LEGACY) {
             notes.add(
                     call,
                     null,

@@ -1,6 +1,7 @@
 package io.berth.front.invoke;
 
 import io.berth.aws.FunctionName;
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.concurrent.TenantPool;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,33 +12,26 @@ import java.util.function.Function;
 
 /** Looks up whether functions may run in a loop, and caches that for a second. Thread-safe. */
 public final class RecursionPolicies {
-    /** What happens to a call in a recursive loop. */
-    public enum Policy {
-        TERMINATE,
-        ALLOW,
-
-        /** The loop continues because the code was deployed before Berth detected loops. */
-        LEGACY
-    }
 
     private static final Executor IN_A_SECOND =
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
-    private final Function<FunctionName, Policy> cluster;
-    private final Map<FunctionName, CompletableFuture<Policy>> cached = new ConcurrentHashMap<>();
+    private final Function<FunctionName, Recursion> cluster;
+    private final Map<FunctionName, CompletableFuture<Recursion>> cached =
+            new ConcurrentHashMap<>();
     private final TenantPool lookups = new TenantPool("berth-front-recursion", 2);
 
     /** {@code cluster} is a blocking lookup. */
-    public RecursionPolicies(final Function<FunctionName, Policy> cluster) {
+    public RecursionPolicies(final Function<FunctionName, Recursion> cluster) {
         this.cluster = cluster;
     }
 
-    CompletableFuture<Policy> find(final FunctionName function) {
+    CompletableFuture<Recursion> find(final FunctionName function) {
         return cached.computeIfAbsent(function, this::lookUp);
     }
 
-    private CompletableFuture<Policy> lookUp(final FunctionName function) {
-        final CompletableFuture<Policy> policy =
+    private CompletableFuture<Recursion> lookUp(final FunctionName function) {
+        final CompletableFuture<Recursion> policy =
                 CompletableFuture.supplyAsync(
                         () -> cluster.apply(function), lookups.of(function.tenant()));
         policy.whenCompleteAsync((any, failure) -> cached.remove(function, policy), IN_A_SECOND);

@@ -1,13 +1,11 @@
 package io.berth.front.url;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
+import io.berth.catalog.StoredUrl;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.wire.NameText;
-import java.net.URLEncoder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,12 +34,7 @@ public record FunctionUrl(FunctionName function, String id) {
 
     /** Returns the URL's path, without a trailing slash. */
     public String path() {
-        return "/url/"
-                + URLEncoder.encode(function.tenant(), UTF_8).replace("+", "%20")
-                + '/'
-                + function.inCluster()
-                + '/'
-                + id;
+        return StoredUrl.pathOf(function, id);
     }
 
     /** Returns a 403 that does not reveal whether the function exists. */

@@ -1,5 +1,6 @@
 package io.berth.front.warmup;
 
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.BerthClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
@@ -150,7 +151,7 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
                         System::nanoTime);
         return new RecursionGuard(
                 new CapacityCheck(once, WorkerSizes.unknown()),
-                new RecursionPolicies(function -> RecursionPolicies.Policy.ALLOW),
+                new RecursionPolicies(function -> Recursion.ALLOW),
                 (call, result, text) -> {});
     }
 

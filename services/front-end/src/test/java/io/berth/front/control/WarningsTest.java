@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
-import io.berth.client.FunctionSettings;
 import io.berth.front.http.Response;
 import io.berth.json.Json;
 import java.io.IOException;
@@ -18,8 +17,9 @@ class WarningsTest {
     private final Warnings warnings = new Warnings();
 
     private void take(final String request) throws IOException {
-        new Configuration(FunctionSettings.defaults("t", "f"), null)
-                .take(new Input(Json.MAPPER.readTree(request.replace('\'', '"'))), warnings);
+        final FunctionName name = new FunctionName("t", "f");
+        Configuration.ofNew(null, name)
+                .take(name, new Input(Json.MAPPER.readTree(request.replace('\'', '"'))), warnings);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.InvokeOptions;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
@@ -44,7 +45,7 @@ class AsyncInvokeTest {
         final RecursionGuard guard =
                 new RecursionGuard(
                         null,
-                        new RecursionPolicies(any -> RecursionPolicies.Policy.TERMINATE),
+                        new RecursionPolicies(any -> Recursion.TERMINATE),
                         (call, result, text) -> {});
         final Routes routes = new Routes();
         new InvokeRoutes(

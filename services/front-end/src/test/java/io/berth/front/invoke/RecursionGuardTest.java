@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.aws.FunctionName;
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.front.http.LambdaError;
-import io.berth.front.invoke.RecursionPolicies.Policy;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
 import io.berth.wire.CallAttributes;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RecursionGuardTest implements Invoker {
     private static final int ENDLESS = 100;
 
-    private final Map<String, Policy> settings = new ConcurrentHashMap<>();
+    private final Map<String, Recursion> settings = new ConcurrentHashMap<>();
     private final List<String> lookups = new CopyOnWriteArrayList<>();
     private final List<String> notes = new CopyOnWriteArrayList<>();
     private final RecursionPolicies policies = new RecursionPolicies(this::lookUp);
@@ -33,7 +33,7 @@ class RecursionGuardTest implements Invoker {
             new RecursionGuard(this, policies, (call, result, text) -> notes.add(text));
     private volatile String trace;
 
-    private Policy lookUp(final FunctionName function) {
+    private Recursion lookUp(final FunctionName function) {
         lookups.add(function.name());
         if (!settings.containsKey(function.name())) {
             throw LambdaError.service("The cluster has no leader.");
@@ -86,7 +86,7 @@ class RecursionGuardTest implements Invoker {
 
     @Test
     void shouldStopTheSeventeenthCallAndLookUpNothingBefore() {
-        settings.put("f", Policy.TERMINATE);
+        settings.put("f", Recursion.TERMINATE);
         assertEquals(16, loop(guard::invoke, "f"));
         assertEquals(List.of("f"), lookups);
         assertTrue(notes.get(0).startsWith("stopped a recursive loop"), notes.toString());
@@ -95,25 +95,25 @@ class RecursionGuardTest implements Invoker {
 
     @Test
     void shouldFollowAChangedSettingAtOnce() {
-        settings.put("f", Policy.ALLOW);
+        settings.put("f", Recursion.ALLOW);
         assertEquals(ENDLESS, loop(guard::invoke, "f"));
         assertEquals(List.of(), notes);
 
-        settings.put("f", Policy.TERMINATE);
+        settings.put("f", Recursion.TERMINATE);
         policies.forget(nameOf("f").withQualifier(null));
         assertEquals(16, loop(guard::invoke, "f"));
     }
 
     @Test
     void shouldOnlyWarnALegacyFunction() {
-        settings.put("f", Policy.LEGACY);
+        settings.put("f", Recursion.LEGACY);
         assertEquals(ENDLESS, loop(guard::invoke, "f"));
         assertTrue(notes.get(0).startsWith("warning: "), notes.toString());
     }
 
     @Test
     void shouldStopALoopThatOnlyOneOfItsFunctionsAllows() {
-        settings.putAll(Map.of("allows", Policy.ALLOW, "other", Policy.TERMINATE));
+        settings.putAll(Map.of("allows", Recursion.ALLOW, "other", Recursion.TERMINATE));
         assertTrue(loop(guard::invoke, "allows", "other") < ENDLESS);
         assertTrue(loop(guard::invoke, "other", "allows") < ENDLESS);
     }

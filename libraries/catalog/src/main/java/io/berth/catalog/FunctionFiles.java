@@ -1,48 +1,51 @@
-package io.berth.front.control;
+package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.BadCode;
 import io.berth.code.CodeClient;
 import io.berth.code.Manifest;
 import io.berth.control.ControlException;
-import io.berth.front.http.Chunks;
-import io.berth.front.http.LambdaError;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.json.Json;
 import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads and stores archives, manifests and notes on the nodes. These documents are immutable, so
- * small ones are cached. Thread-safe.
+ * Reads and stores manifests and notes on the nodes. These documents are immutable, so they are
+ * cached. Thread-safe.
  */
-final class Documents {
-    private static final int MAX_KEPT = 2_048;
-    private static final int LARGEST_KEPT = 8 << 10;
+public final class FunctionFiles {
 
     private final CodeClient nodes;
-    private final Downloads downloads;
-    private final Map<String, byte[]> kept = new ConcurrentHashMap<>();
+    private final Cache<String, byte[]> kept =
+            Caffeine.newBuilder()
+                    .executor(Runnable::run)
+                    .maximumWeight(16 << 20)
+                    .weigher((String key, byte[] file) -> 256 + file.length)
+                    .build();
 
-    private interface Access<T> {
+    /** A blocking use of the code store. */
+    public interface Access<T> {
         T run() throws IOException;
     }
 
-    Documents(final CodeClient nodes) {
+    FunctionFiles(final CodeClient nodes) {
         this.nodes = nodes;
-        downloads = new Downloads(nodes);
     }
 
     /** Returns the function's manifest, or null if the function does not run as a process. */
-    Manifest manifest(final FunctionSettings function) {
+    public Manifest manifest(final FunctionSettings function) {
         return access(() -> manifestOf(function));
     }
 
     /** Like {@link #manifest}, but also returns null if no node has an intact manifest. */
-    Manifest manifestUnlessLost(final FunctionSettings function) {
+    public Manifest manifestUnlessLost(final FunctionSettings function) {
         return unlessLost(() -> manifestOf(function), null);
     }
 
@@ -56,7 +59,7 @@ final class Documents {
         return access(() -> notesOf(function));
     }
 
-    ObjectNode notesUnlessLost(final FunctionVersions function) {
+    public ObjectNode notesUnlessLost(final FunctionVersions function) {
         return unlessLost(() -> notesOf(function), Json.object());
     }
 
@@ -71,33 +74,21 @@ final class Documents {
         return notes.isEmpty() ? "" : access(() -> nodes.put(tenant, Json.bytes(notes)));
     }
 
-    Chunks download(final Manifest manifest) {
-        return download(manifest.tenant(), manifest.archive());
-    }
-
-    Chunks download(final String tenant, final String archive) {
-        return access(() -> downloads.open(tenant, archive));
-    }
-
     private byte[] get(final String tenant, final String digest) throws IOException {
-        byte[] bytes = kept.get(digest + tenant);
+        byte[] bytes = kept.getIfPresent(digest + tenant);
         if (bytes == null) {
             bytes = nodes.get(tenant, digest);
-            if (kept.size() >= MAX_KEPT) {
-                kept.clear();
-            }
-            if (bytes.length <= LARGEST_KEPT) {
-                kept.put(digest + tenant, bytes);
-            }
+            kept.put(digest + tenant, bytes);
         }
         return bytes;
     }
 
-    private static <T> T access(final Access<T> access) {
+    /** Reports bad input as {@link UserError}, and any other fault as {@link Failure}. */
+    public static <T> T access(final Access<T> access) {
         try {
             return access.run();
         } catch (final BadCode ex) {
-            throw LambdaError.invalidParameter(ex.getMessage());
+            throw new UserError(ex.getMessage(), ex);
         } catch (final IOException ex) {
             throw failure(ex);
         }
@@ -116,13 +107,13 @@ final class Documents {
         }
     }
 
-    static LambdaError failure(final IOException ex) {
-        if (ControlException.is(ex, ControlException.FULL)) {
-            return new LambdaError(400, "CodeStorageExceededException", ex.getMessage());
-        }
-        return ControlException.is(ex, ControlException.REFUSED)
-                ? LambdaError.denied(ex.getMessage())
-                : LambdaError.service(
-                        "The front end could not transfer the code: " + ex.getMessage());
+    public static Failure failure(final IOException ex) {
+        final Failure.Kind kind =
+                ControlException.is(ex, ControlException.REFUSED)
+                        ? Failure.Kind.DENIED
+                        : Failure.Kind.UNAVAILABLE;
+        return new Failure(
+                ControlException.is(ex, ControlException.FULL) ? Failure.Kind.STORAGE_FULL : kind,
+                Errors.reason(ex));
     }
 }

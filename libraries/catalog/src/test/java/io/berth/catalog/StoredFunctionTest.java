@@ -1,13 +1,13 @@
-package io.berth.front.control;
+package io.berth.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.aws.FunctionName;
+import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.FunctionVersions;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
-import io.berth.front.invoke.RecursionPolicies.Policy;
 import io.berth.json.Json;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RecursionRoutesTest {
+class StoredFunctionTest {
     private static final Manifest CODE =
             new Manifest("t", FunctionRuntime.NODE, "0".repeat(64), 1, "a.b", Map.of(), Map.of());
     private static final List<Qualifier> QUALIFIERS =
@@ -32,16 +32,16 @@ class RecursionRoutesTest {
         "Allow,false,ALLOW"
     })
     void shouldApplyTheFunctionsSettingToItsVersionsAndOtherwiseSpareLegacyCode(
-            final String setting, final boolean isLegacy, final Policy policy) {
+            final String setting, final boolean isLegacy, final Recursion policy) {
         final StoredFunction version =
-                StoredFunction.of(
+                new StoredFunction(
                         new FunctionName("t", "", "f", "1"),
                         new FunctionVersions("t", "f", 1, 1, 2, QUALIFIERS, "", ""),
-                        Json.object());
+                        any -> Json.object());
         if (setting != null) {
-            version.as(null).edit().put(RecursionRoutes.FIELD, setting);
+            version.as(null).allowRecursion(setting.equals("Allow"));
         }
         final Manifest code = CODE.with(isLegacy ? SandboxOptions.LEGACY : SandboxOptions.DEFAULTS);
-        assertEquals(policy, RecursionRoutes.policyOf(version, () -> code));
+        assertEquals(policy, version.recursion(() -> code));
     }
 }

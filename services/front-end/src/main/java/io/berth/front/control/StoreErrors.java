@@ -1,4 +1,4 @@
-package io.berth.front.events;
+package io.berth.front.control;
 
 import io.berth.events.EventStoreException;
 import io.berth.events.Mapping;
@@ -10,13 +10,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Turns the event store's refusals into Lambda's errors. */
-final class StoreErrors {
+public final class StoreErrors {
     private static final long RETRY_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
 
     private StoreErrors() {}
 
     /** Returns the error for an outcome that means the same in every operation. */
-    static LambdaError of(final Outcome outcome) {
+    public static LambdaError of(final Outcome outcome) {
         return switch (outcome) {
             case NO_STORE ->
                     LambdaError.invalidParameter(
@@ -59,14 +59,14 @@ final class StoreErrors {
     }
 
     /** Throws unless the store has made the change. */
-    static void check(final Outcome outcome) {
+    public static void check(final Outcome outcome) {
         if (!outcome.isAccepted()) {
             throw of(outcome);
         }
     }
 
     /** Returns a handler that reports the event client's exceptions as Lambda's errors. */
-    static Routes.BlockingHandler reported(final Routes.BlockingHandler handler) {
+    public static Routes.BlockingHandler reported(final Routes.BlockingHandler handler) {
         return request -> call(() -> handler.handle(request));
     }
 
@@ -74,7 +74,7 @@ final class StoreErrors {
      * Returns the result of some requests, and reports the event client's exceptions as Lambda's
      * errors.
      */
-    static <T> T call(final Supplier<T> requests) {
+    public static <T> T call(final Supplier<T> requests) {
         try {
             return requests.get();
         } catch (final EventStoreException failure) {
@@ -85,7 +85,7 @@ final class StoreErrors {
     }
 
     /** Returns the result of a query, or nothing if the cluster has no event store. */
-    static <T> Optional<T> ifStoreExists(final Supplier<T> query) {
+    public static <T> Optional<T> ifStoreExists(final Supplier<T> query) {
         try {
             return Optional.of(query.get());
         } catch (final EventStoreException failure) {

@@ -1,0 +1,303 @@
+package io.berth.catalog;
+
+import io.berth.aws.FunctionName;
+import io.berth.client.AdminClient;
+import io.berth.client.AdminReply;
+import io.berth.client.ClusterHandle;
+import io.berth.client.DeployOptions;
+import io.berth.client.FunctionInfo;
+import io.berth.client.FunctionSettings;
+import io.berth.client.FunctionVersions;
+import io.berth.client.Handovers;
+import io.berth.code.CodeClient;
+import io.berth.code.FunctionSetting;
+import io.berth.control.AnyNode;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
+import io.berth.schemas.protocol.RejectReason;
+import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.NameText;
+import io.berth.wire.Qualifier;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The one owner of functions. Every change is committed with the function's notes in one log entry,
+ * and only if the function is unchanged since it was read. Methods block, throw {@link Failure} or
+ * {@code UserError}, and are as thread-safe as the {@link Admin}.
+ */
+public final class Catalog {
+    public final Admin admin;
+    public final AnyNode nodes;
+    public final CodeClient code;
+    public final TenantStorage storage;
+    public final FunctionFiles files;
+    public final EventSettings events;
+    private final LayerCatalog layers;
+    private final Retries retries = new Retries();
+    private Consumer<FunctionName> onChange = name -> {};
+
+    /** A blocking use of the layers. */
+    public interface LayerUse<T> {
+        T of(LayerCatalog layers) throws IOException;
+    }
+
+    public Catalog(final Admin admin, final ClusterHandle cluster, final EventSettings events) {
+        this.admin = admin;
+        this.events = events;
+        nodes = new AnyNode(cluster.ingress(), cluster::identity);
+        code = new CodeClient(cluster.ingress(), cluster::identity);
+        storage = TenantStorage.of(code, admin);
+        files = new FunctionFiles(code);
+        layers = new LayerCatalog(storage);
+    }
+
+    /** Sets the listener for this catalog's own changes. Call it before the first one. */
+    public void onChange(final Consumer<FunctionName> listener) {
+        onChange = listener;
+    }
+
+    public <T> T layers(final LayerUse<T> use) {
+        return FunctionFiles.access(() -> use.of(layers));
+    }
+
+    /** Reads a function, which need not exist. */
+    public StoredFunction read(final FunctionName name) {
+        return new StoredFunction(name, versionsOf(name), files::notes);
+    }
+
+    /**
+     * Treats missing notes as empty. Base no change on the result: a node that is down may have
+     * them.
+     */
+    public StoredFunction readForList(final FunctionName name) {
+        return new StoredFunction(name, versionsOf(name), files::notesUnlessLost);
+    }
+
+    private FunctionVersions versionsOf(final FunctionName name) {
+        if (!NameText.isPossible(name.name())) {
+            throw name.notFound();
+        }
+        return admin.ask(client -> client.versions().read(name.tenant(), name.name()));
+    }
+
+    /** Returns whether the function, version or alias exists. */
+    public boolean has(final FunctionName name) {
+        return NameText.isPossible(name.name())
+                && (name.isLatest() ? find(name) != null : read(name).exists());
+    }
+
+    /** Returns a function or published version, or null if there is none. */
+    public FunctionInfo find(final FunctionName name) {
+        return admin.ask(client -> client.describeFunction(name.tenant(), name.inCluster()));
+    }
+
+    /** Describes the version that the qualifier refers to; for an alias, its primary version. */
+    public FunctionInfo describe(final StoredFunction function) {
+        return Optional.ofNullable(
+                        find(function.asVersion(function.qualifier().route().version()).name()))
+                .orElseThrow(function.name()::notFound);
+    }
+
+    /** Returns the queue of {@code $LATEST}, which all versions use, or an empty string. */
+    public String deadLetterQueue(final FunctionName name) {
+        final FunctionInfo latest = find(name.withQualifier(null));
+        return latest == null
+                ? ""
+                : FunctionSetting.DEAD_LETTER_QUEUE.in(files.manifestUnlessLost(latest.settings()));
+    }
+
+    /**
+     * Changes a function, and returns the number of its newest version.
+     *
+     * @param plan validates, edits the notes and returns the change. It runs again after a
+     *     conflict.
+     */
+    public int change(final FunctionName name, final Function<StoredFunction, Change> plan) {
+        final Retries.Attempt<Integer, Failure> attempt =
+                () -> {
+                    final StoredFunction function = read(name);
+                    final Change change = plan.apply(function);
+                    return attempt(function.edited(files), name, change);
+                };
+        return retries.run(name.tenant(), name.name(), attempt)
+                .orElseThrow(() -> new ChangeRejected(name, RejectReason.ALREADY_EXISTS));
+    }
+
+    /** Changes only the notes of a function. */
+    public void edit(final FunctionName name, final Consumer<StoredFunction> edit) {
+        change(
+                name,
+                function -> {
+                    edit.accept(function);
+                    return Change.NOTES;
+                });
+    }
+
+    /** Makes a change that is right only for the state that was read, and so is not retried. */
+    public int apply(final FunctionVersions read, final Change change) {
+        final FunctionName name = new FunctionName(read.tenant(), read.name());
+        return attempt(read, name, change)
+                .orElseThrow(() -> new ChangeRejected(name, RejectReason.ALREADY_EXISTS));
+    }
+
+    private Optional<Integer> attempt(
+            final FunctionVersions read, final FunctionName name, final Change change) {
+        if (change instanceof final Change.Deploy deploy
+                && !deploy.options().equals(DeployOptions.NONE)
+                && admin.ask(AdminClient::featureLevel) < DeployOptions.FEATURE_LEVEL) {
+            return deployInSteps(read, name, deploy);
+        }
+        final FunctionInfo before = change.redeploys() && read.exists() ? find(name) : null;
+        final Supplier<AdminReply> make =
+                () -> admin.change(client -> change.make(client.versions(), read));
+        final AdminReply reply = change.handOver(new Handovers(admin), read, make);
+        if (reply.reason() == RejectReason.ALREADY_EXISTS) {
+            return Optional.empty();
+        }
+        require(name, reply);
+        if (change.redeploys()) {
+            copyDeadLetterQueue(name, before == null ? null : before.settings(), change);
+        }
+        return Optional.of(reply.version());
+    }
+
+    /** The event store also follows by itself, but only within a second, and not in release 0.3. */
+    private void copyDeadLetterQueue(
+            final FunctionName name, final FunctionSettings before, final Change change) {
+        try {
+            final FunctionSettings after =
+                    change instanceof final Change.Deploy deploy
+                            ? deploy.settings()
+                            : describe(read(name)).settings();
+            if (before == null || !before.code().equals(after.code())) {
+                final String queue = queueOf(after);
+                if (!queue.equals(queueOf(before))) {
+                    events.copyDeadLetterQueue(name, queue);
+                }
+            }
+        } catch (final Failure | UserError failure) {
+            events.warnOfStaleQueue(name, failure);
+        }
+    }
+
+    private String queueOf(final FunctionSettings settings) {
+        return settings == null || settings.kind() != SandboxKind.PROCESS
+                ? ""
+                : FunctionSetting.DEAD_LETTER_QUEUE.in(files.manifest(settings));
+    }
+
+    /** Below feature level 3, each option takes a log entry of its own. */
+    private Optional<Integer> deployInSteps(
+            final FunctionVersions read, final FunctionName name, final Change.Deploy deploy) {
+        final DeployOptions options = deploy.options();
+        if (options.publish()
+                && read.versions().size() > Qualifier.MAX_VERSIONS
+                && makesVersion(read(name), deploy.settings())) {
+            throw new ChangeRejected(name, RejectReason.TOO_MANY_FUNCTIONS);
+        }
+        if (attempt(read, name, new Change.Deploy(deploy.settings())).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            if (options.perSandbox() > 0) {
+                require(
+                        name,
+                        admin.change(
+                                it ->
+                                        it.setPerSandbox(
+                                                name.tenant(), name.name(), options.perSandbox())));
+            }
+            if (options.bookings() != null) {
+                require(
+                        name,
+                        admin.change(
+                                it ->
+                                        it.setBookings(
+                                                name.tenant(), name.name(), options.bookings())));
+            }
+            return Optional.of(
+                    options.publish()
+                            ? change(name, now -> publication(now, deploy.settings()))
+                            : 0);
+        } catch (final Failure ex) {
+            throw new Failure(
+                    ex instanceof ChangeRejected ? Failure.Kind.CONFLICT : ex.kind(),
+                    ex.getMessage() + "; its code and other settings were deployed");
+        }
+    }
+
+    private Change publication(final StoredFunction function, final FunctionSettings deployed) {
+        if (!describe(function).settings().code().equals(deployed.code())) {
+            throw new ChangeRejected(function.name(), RejectReason.ALREADY_EXISTS);
+        }
+        return Change.PUBLISH;
+    }
+
+    /**
+     * Returns the version that publishing would create, for its notes. An unchanged function gets
+     * none.
+     */
+    public Optional<StoredFunction> nextVersion(final StoredFunction function) {
+        return Optional.of(function.asVersion(function.versions().nextVersion()))
+                .filter(next -> makesVersion(function, describe(function).settings()));
+    }
+
+    private boolean makesVersion(final StoredFunction function, final FunctionSettings wanted) {
+        final List<Qualifier> versions = function.versions().versions();
+        final FunctionInfo newest = describe(function.as(versions.get(versions.size() - 1).name()));
+        return versions.size() == 1
+                || !sandboxOf(newest.settings()).equals(sandboxOf(wanted))
+                || newest.perSandbox() != describe(function).perSandbox();
+    }
+
+    private static List<Object> sandboxOf(final FunctionSettings settings) {
+        return List.of(
+                settings.kind(),
+                settings.code(),
+                settings.memoryMb(),
+                settings.timeoutNs(),
+                settings.expectedStartUpNs(),
+                settings.labels());
+    }
+
+    /**
+     * Deletes a function, version or alias with its event settings. Only the function must exist.
+     */
+    public void delete(final FunctionName name) {
+        if (name.qualifier() == null) {
+            require(
+                    name,
+                    admin.change(client -> client.deleteFunction(name.tenant(), name.name())));
+        } else {
+            change(name, Catalog::deletion);
+        }
+        events.onDeleted(name);
+    }
+
+    private static Change deletion(final StoredFunction function) {
+        if (!function.existing().exists()) {
+            return Change.NOTES;
+        }
+        final Qualifier what = function.qualifier();
+        final List<String> aliases = function.versions().aliasesOf(what.route().version());
+        if (!what.isAlias() && !aliases.isEmpty()) {
+            throw new Failure(
+                    Failure.Kind.CONFLICT,
+                    "Unable to delete version because the following aliases reference it: "
+                            + aliases);
+        }
+        return (cluster, read) -> cluster.delete(read, what);
+    }
+
+    private void require(final FunctionName name, final AdminReply reply) {
+        if (!reply.isDone()) {
+            throw new ChangeRejected(name, reply.reason());
+        }
+        onChange.accept(name);
+    }
+}

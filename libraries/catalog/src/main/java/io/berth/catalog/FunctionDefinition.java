@@ -1,0 +1,92 @@
+package io.berth.catalog;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.client.FunctionSettings;
+import io.berth.code.Archive;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.FunctionSetting;
+import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** What a function is to be. Each way in fills it from its own input and with its own defaults. */
+public final class FunctionDefinition {
+    public final DeclaredOptions options;
+
+    /** Each {@link FunctionSetting}, and the fields of Lambda's API that are only shown. */
+    public final ObjectNode fields;
+
+    /**
+     * The manifest that is being changed. It is null for new code, and for a function without a
+     * process.
+     */
+    public final Manifest former;
+
+    public FunctionSettings settings;
+    public FunctionRuntime runtime;
+    public String handler = "";
+    public Map<String, String> environment = Map.of();
+
+    private String archive;
+    private long archiveBytes;
+    private Archive upload;
+
+    public FunctionDefinition(final FunctionSettings settings, final Manifest former) {
+        this.settings = settings;
+        this.former = former;
+        options = new DeclaredOptions(settings.name(), former);
+        fields = FunctionSetting.fieldsOf(former);
+        if (former != null) {
+            runtime = former.runtime();
+            handler = former.handler();
+            environment = former.environment();
+            useStored(former.archive(), former.archiveBytes());
+        }
+    }
+
+    /** Uses a zip that the nodes already have. */
+    public void useStored(final String digest, final long bytes) {
+        archive = digest;
+        archiveBytes = bytes;
+    }
+
+    /** Uses a local zip, which must exist until {@link #store} has returned. */
+    public void upload(final Archive code) {
+        upload = code;
+        useStored(code.digest(), code.bytes());
+        options.deployNewCode();
+    }
+
+    /** Throws {@code BadCode} if a setting is invalid. */
+    public Manifest manifest() {
+        final Map<String, String> attributes =
+                new HashMap<>(former == null ? Map.of() : former.attributes());
+        if (!fields.equals(FunctionSetting.fieldsOf(former))) {
+            attributes.compute(
+                    FunctionSetting.ATTRIBUTE,
+                    (key, was) -> fields.isEmpty() ? null : fields.toString());
+        }
+        return options.applyTo(
+                new Manifest(
+                        settings.tenant(),
+                        runtime,
+                        archive,
+                        archiveBytes,
+                        handler,
+                        environment,
+                        attributes));
+    }
+
+    /** Stores the zip and the manifest on the nodes, and returns the settings to deploy at once. */
+    public FunctionSettings store(final Catalog catalog, final Consumer<String> warnings) {
+        options.warnings().forEach(warnings);
+        final Manifest manifest = FunctionFiles.access(this::manifest);
+        final RuntimeChoice choice =
+                FunctionFiles.access(
+                        () -> WorkerLabels.choose(catalog.nodes, settings, manifest, warnings));
+        return FunctionFiles.access(
+                () -> Deployment.store(catalog.code, settings, manifest, upload, choice));
+    }
+}
