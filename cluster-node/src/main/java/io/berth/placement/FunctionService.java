@@ -296,7 +296,7 @@ public final class FunctionService {
         core.provisioned.changed(function);
     }
 
-    PlacementCommands.FunctionSettings settings(final int function) {
+    public PlacementCommands.FunctionSettings settings(final int function) {
         return new PlacementCommands.FunctionSettings(
                 tenants.get(functions.get(function, FunctionTable.TENANT), TenantTable.NAME),
                 functions.get(function, FunctionTable.NAME),

@@ -7,8 +7,10 @@ import io.berth.control.ControlRoute;
 import io.berth.control.FunctionCapacity;
 import io.berth.placement.view.CallJournal;
 import io.berth.placement.view.CellDirectory;
+import io.berth.placement.view.FunctionLimits;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Tells the event store whether a function exists and what limits it. Only the leader knows every
@@ -23,19 +25,29 @@ public final class CapacityRoute implements ControlRoute {
 
     @Override
     public void serve(final ControlRequest request) throws IOException {
+        answer(
+                request,
+                leader -> copy(leader, request.parameter("tenant"), request.parameter("function")));
+    }
+
+    public void serveManifest(final ControlRequest request) throws IOException {
+        answer(
+                request,
+                leader ->
+                        leader.tenant(request.parameter("tenant"))
+                                .limitsOf(request.parameter("function"))
+                                .map(FunctionLimits::manifest)
+                                .orElse(""));
+    }
+
+    private void answer(final ControlRequest request, final Function<CallJournal, ?> query)
+            throws IOException {
         request.requireOperator();
-        final String tenant = request.parameter("tenant");
-        final String function = request.parameter("function");
+        final Optional<?> answer =
+                service.look(journal -> Optional.of(journal).filter(CallJournal::leads).map(query));
         request.answerJson(
-                service.look(
-                                journal ->
-                                        Optional.of(journal)
-                                                .filter(CallJournal::leads)
-                                                .map(leader -> copy(leader, tenant, function)))
-                        .orElseThrow(
-                                () ->
-                                        new ControlException(
-                                                ControlException.BUSY, "it is not the leader")));
+                answer.orElseThrow(
+                        () -> new ControlException(ControlException.BUSY, "it is not the leader")));
     }
 
     private static FunctionCapacity copy(

@@ -10,4 +10,9 @@ package io.berth.placement.view;
  * @param tenantMb the tenant's memory quota, or 0 for none.
  */
 public record FunctionLimits(
-        long reserved, long unreserved, int memoryMb, int perSandbox, long tenantMb) {}
+        long reserved,
+        long unreserved,
+        int memoryMb,
+        int perSandbox,
+        long tenantMb,
+        String manifest) {}

@@ -2,6 +2,7 @@ package io.berth.placement.view;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
+import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCore;
 import io.berth.placement.WaitLedger;
 import io.berth.placement.state.FunctionTable;
@@ -104,6 +105,7 @@ public final class TenantView {
             perSandbox = Math.min(perSandbox, functions.perSandbox(one));
         }
         final TenantTable table = state.tenants;
+        final PlacementCommands.FunctionSettings latest = core.functionService.settings(base);
         return new FunctionLimits(
                 functions.isReserved(base)
                         ? functions.get(base, FunctionTable.RESERVED_CONCURRENCY)
@@ -112,7 +114,8 @@ public final class TenantView {
                         - table.get(tenant, TenantTable.RESERVED),
                 memoryMb,
                 perSandbox,
-                table.get(tenant, TenantTable.MEMORY_QUOTA_MB));
+                table.get(tenant, TenantTable.MEMORY_QUOTA_MB),
+                latest.kind() == SandboxKind.PROCESS ? latest.code() : "");
     }
 
     private Optional<FunctionIds> ids(final int base, final IntPredicate isWanted) {

@@ -19,5 +19,9 @@ public record FunctionCapacity(
         long tenantMb,
         long fleetMb) {
     public static final String PATH = "/capacity";
+
+    /** Serves the digest of a function's manifest, which is empty if it has none. */
+    public static final String MANIFEST_PATH = "/manifest";
+
     public static final FunctionCapacity MISSING = new FunctionCapacity(false, 0, 0, 0, 1, 0, 0);
 }

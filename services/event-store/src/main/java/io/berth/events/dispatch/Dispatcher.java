@@ -4,8 +4,6 @@ import io.berth.control.FunctionCapacity;
 import io.berth.events.InvokeConfig;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
-import io.berth.events.Page;
-import io.berth.events.QueueInfo;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.Event;
@@ -13,7 +11,6 @@ import io.berth.events.state.EventMachine;
 import io.berth.events.state.EventView;
 import io.berth.events.state.Header;
 import io.berth.events.state.RunResult;
-import io.berth.events.state.TenantRow;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -70,14 +67,7 @@ public final class Dispatcher {
         this.functions = functions;
         this.clockMs = clockMs;
         machine.onWaiting(target -> laneOf(target).onWaiting());
-        String cursor = "";
-        do {
-            final Page<QueueInfo> page = view.queues(TenantRow.ALL, cursor, 0);
-            for (final QueueInfo queue : page.items()) {
-                laneOf(new Target(queue.tenant(), queue.function(), "", Target.DEFAULT_REGION));
-            }
-            cursor = page.next();
-        } while (!cursor.isEmpty());
+        view.forEachQueue(0, queue -> laneOf(Target.of(queue.tenant(), queue.function())));
     }
 
     private Lane laneOf(final Target target) {

@@ -5,6 +5,7 @@ import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
+import io.berth.events.dispatch.DeadLetterSync;
 import io.berth.events.dispatch.Dispatcher;
 import io.berth.events.dispatch.Functions;
 import io.berth.events.dispatch.Scheduler;
@@ -48,6 +49,7 @@ final class Leadership implements AutoCloseable {
     private Dispatcher dispatcher;
     private Scheduler scheduler;
     private Sweeper sweeper;
+    private DeadLetterSync deadLetters;
     private ProvisionedMeter provisioned;
     private PollerSupervisor pollers;
     private AutoCloseable levelWatch;
@@ -64,6 +66,7 @@ final class Leadership implements AutoCloseable {
     record Outside(
             Executor service,
             Capacities capacities,
+            ManifestQueues manifests,
             FunctionCalls calls,
             AgreedClock clock,
             LevelWatch levels,
@@ -95,6 +98,7 @@ final class Leadership implements AutoCloseable {
         dispatcher = new Dispatcher(machine, log, new Calls(), this::nowMs);
         scheduler = new Scheduler(view, log, outside.clock::isKnown, outside.log);
         sweeper = new Sweeper(view, log);
+        deadLetters = new DeadLetterSync(view, log, this::queueOf);
         provisioned = new ProvisionedMeter(outside.capacities::provisioned, log);
         pollers = new PollerSupervisor(outside.pollerJvm, new Batches(), outside.log);
         updateSources();
@@ -105,6 +109,12 @@ final class Leadership implements AutoCloseable {
     /** Returns the store's time, which passes only while it has a leader. */
     long nowMs() {
         return startMs + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    }
+
+    private CompletableFuture<String> queueOf(final Target function) {
+        return outside.manifests
+                .find(function)
+                .thenApplyAsync(arn -> isClosed ? null : arn, outside.service);
     }
 
     AgreedClock clock() {
@@ -179,7 +189,7 @@ final class Leadership implements AutoCloseable {
                             Math.min(
                                     scheduler.poll(nowMs(), outside.clock.wallMs()),
                                     sweeper.poll(nowMs())));
-            dueMs = Math.min(dueMs, provisioned.poll(nowMs()));
+            dueMs = Math.min(dueMs, Math.min(provisioned.poll(nowMs()), deadLetters.poll(nowMs())));
         }
         return log.poll();
     }
@@ -232,14 +242,28 @@ final class Leadership implements AutoCloseable {
                     event.target().isQueue()
                             ? outside.queues.send(brokers, event, payload)
                             : outside.calls.run(event, begin, attempt, payload, sinceBeginMs);
-            result.thenAcceptAsync(
-                            known -> {
-                                if (!isClosed) {
-                                    ended.accept(known);
-                                }
-                            },
-                            outside.service)
+            result.thenAcceptAsync(known -> onResult(event, known, ended), outside.service)
                     .exceptionally(Leadership.this::rethrow);
+        }
+
+        private void onResult(
+                final Event event, final RunResult result, final Consumer<RunResult> ended) {
+            final Runnable end =
+                    () -> {
+                        if (!isClosed) {
+                            ended.accept(result);
+                        }
+                    };
+            if (isClosed
+                    || result.kind() == RunResult.Kind.SUCCESS
+                    || result.kind() == RunResult.Kind.NOT_RUN) {
+                end.run();
+            } else {
+                deadLetters
+                        .follow(event.target(), nowMs())
+                        .thenRun(end)
+                        .exceptionally(Leadership.this::rethrow);
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.StoreLimits;
 import io.berth.events.Target;
+import io.berth.events.dispatch.DeadLetterSync;
 import io.berth.events.dispatch.Scheduler;
 import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
@@ -116,13 +117,16 @@ final class SettingRoutes {
     private List<Outcome> setDeadLetter(final ControlRequest request) throws IOException {
         final Target function = LeaderRoutes.function(request);
         final String arn = request.parameter("queue");
-        if (routes.look(leader -> leader.view.deadLetter(function)).equals(arn)) {
+        final boolean isCopy = Boolean.parseBoolean(request.parameter("copy"));
+        final List<Command.SetDeadLetter> commands =
+                routes.look(leader -> DeadLetterSync.commands(leader.view, function, arn, isCopy));
+        if (commands.isEmpty()) {
             return List.of(Outcome.OK);
         }
         if (!arn.isEmpty()) {
             checkQueue(function.tenant(), arn);
         }
-        return change(new Command.SetDeadLetter(function, arn));
+        return routes.change(commands).subList(commands.size() - 1, commands.size());
     }
 
     private List<ScheduleInfo> schedule(final ControlRequest request) throws IOException {

@@ -1,6 +1,7 @@
 package io.berth.events.member;
 
 import io.berth.cluster.StoragePolicy;
+import io.berth.code.CodeClient;
 import io.berth.events.rocks.RocksStore;
 import io.berth.events.sources.PollerJvm;
 import io.berth.events.sources.QueueSender;
@@ -71,6 +72,10 @@ final class StoreMember implements GroupMember {
                             + "); run 'berth doctor' with this member's settings");
         }
         final Consumer<String> log = context.log();
+        final ManifestQueues manifests =
+                new ManifestQueues(
+                        keys.nodes(),
+                        new CodeClient(settings.node().ingress(), keys.access()::identity));
         service =
                 new StoreService(
                         context,
@@ -79,6 +84,7 @@ final class StoreMember implements GroupMember {
                                         thread,
                                         new Capacities(
                                                 keys.nodes(), () -> thread.execute(() -> {}), log),
+                                        manifests,
                                         new FunctionCalls(keys, log),
                                         AgreedClock.of(configuration(), log),
                                         LevelWatch.of(configuration(), keys),

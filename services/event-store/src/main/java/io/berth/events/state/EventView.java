@@ -17,6 +17,7 @@ import io.berth.wire.Qualifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
@@ -233,5 +234,14 @@ public final class EventView {
         return new Page<>(
                 keys.stream().limit(limit).map(read).toList(),
                 keys.size() > limit ? Keys.cursorOf(prefix, keys.get(limit)) : "");
+    }
+
+    public void forEachQueue(final long nowMs, final Consumer<QueueInfo> action) {
+        String cursor = "";
+        do {
+            final Page<QueueInfo> page = queues(TenantRow.ALL, cursor, nowMs);
+            page.items().forEach(action);
+            cursor = page.next();
+        } while (!cursor.isEmpty());
     }
 }
