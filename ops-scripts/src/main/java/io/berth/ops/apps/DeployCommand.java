@@ -250,7 +250,8 @@ public final class DeployCommand extends AppCommand {
         final Plan plan =
                 new Plan(
                         application.name(),
-                        Release.of(application, packs, parameters),
+                        Release.of(
+                                application, packs.functionCode(), packs.layerCode(), parameters),
                         cluster == null ? List.of() : cluster.apps.known(record),
                         cluster);
         if (cluster != null && !isForced && application.missing().isEmpty()) {

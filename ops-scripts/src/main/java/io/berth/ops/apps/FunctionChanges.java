@@ -14,7 +14,7 @@ import io.berth.concurrent.Await;
 import io.berth.events.EventStoreException;
 import io.berth.events.Page;
 import io.berth.events.QueueInfo;
-import io.berth.ops.command.DurationConverter;
+import io.berth.ops.output.PlainText;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
 import java.time.Duration;
@@ -213,8 +213,8 @@ final class FunctionChanges {
         return found.value("memory", settings.memoryMb() + " MB", spec.memoryMb() + " MB")
                 .value(
                         "timeout",
-                        DurationConverter.format(Duration.ofNanos(settings.timeoutNs())),
-                        DurationConverter.format(Duration.ofSeconds(spec.timeoutS())))
+                        PlainText.duration(Duration.ofNanos(settings.timeoutNs())),
+                        PlainText.duration(Duration.ofSeconds(spec.timeoutS())))
                 .value(
                         "reserved concurrency",
                         reserved == FunctionSettings.NONE_RESERVED ? "" : "" + reserved,

@@ -65,13 +65,14 @@ record Release(
 
     static Release of(
             final Application application,
-            final CodePacks packs,
+            final Map<String, Code> functionCode,
+            final Map<String, Code> layerCode,
             final Map<String, String> parameters) {
         return new Release(
                 application.functions(),
-                packs.functionCode(),
+                functionCode,
                 application.layers(),
-                packs.layerCode(),
+                layerCode,
                 application.sites().stream()
                         .filter(site -> !site.routes().isEmpty())
                         .map(

@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.code.Manifest;
-import io.berth.ops.command.Checks;
+import io.berth.errors.UserError;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
 import io.berth.templates.FunctionSpec;
@@ -82,10 +82,11 @@ final class ReleaseFile {
         try (OutputStream out = new GZIPOutputStream(file)) {
             out.write(json);
         }
-        Checks.check(
-                json.length <= MAX_JSON_BYTES && file.size() <= Manifest.MAX_BYTES,
-                "the settings of an application may take %s MiB, and %s KiB when compressed: split it into several"
-                        .formatted(MAX_JSON_BYTES >> 20, Manifest.MAX_BYTES >> 10));
+        if (json.length > MAX_JSON_BYTES || file.size() > Manifest.MAX_BYTES) {
+            throw new UserError(
+                    "the settings of an application may take %s MiB, and %s KiB when compressed: split it into several"
+                            .formatted(MAX_JSON_BYTES >> 20, Manifest.MAX_BYTES >> 10));
+        }
         return file.toByteArray();
     }
 

@@ -36,20 +36,6 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         };
     }
 
-    /** Returns the shortest text that this converter parses to the same duration. */
-    public static String format(final Duration duration) {
-        final long us = duration.toNanos() / 1_000;
-        if (us % 1_000 != 0) {
-            return us + "us";
-        }
-        final long ms = us / 1_000;
-        if (ms % 1_000 != 0 || ms == 0) {
-            return ms + "ms";
-        }
-        final long s = ms / 1_000;
-        return s % 3_600 == 0 ? s / 3_600 + "h" : s % 60 == 0 ? s / 60 + "m" : s + "s";
-    }
-
     /** Parses a deadline from 1 ms to 24 h. A bare number means seconds. */
     public static final class OfDeadline implements ITypeConverter<Duration> {
         private static final Duration SHORTEST = Duration.ofMillis(1);

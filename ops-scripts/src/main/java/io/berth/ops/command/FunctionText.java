@@ -225,7 +225,7 @@ final class FunctionText {
             case "memoryMb", "ephemeralStorageMb" -> text + " MB";
             case "archiveBytes" -> PlainText.number((Long) value / 1e3) + " kB";
             case "timeoutMs", "keepAliveMs", "expectedStartUpMs" ->
-                    DurationConverter.format(Duration.ofNanos(Math.round((Double) value * 1e6)));
+                    PlainText.duration(Duration.ofNanos(Math.round((Double) value * 1e6)));
             case "environment", "layers" -> text.substring(1, text.length() - 1);
             case "bookingsAllowed" -> (Boolean) value ? "yes" : "no";
             case "code", "content" ->

@@ -235,7 +235,7 @@ public final class FunctionsCommand {
                     .column(
                             "TIMEOUT",
                             function ->
-                                    DurationConverter.format(
+                                    PlainText.duration(
                                             Duration.ofNanos(function.settings().timeoutNs())))
                     .column("IN FLIGHT", FunctionInfo::inFlight)
                     .column("QUEUED", FunctionInfo::queued)

@@ -8,6 +8,7 @@ import io.berth.errors.UserError;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
+import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.InvocationState;
 import java.time.Duration;
@@ -220,7 +221,7 @@ public final class InvocationsCommand {
                 throw new Failure(
                         String.format(
                                 "invocation %s is being cancelled: worker %s did not confirm within %s",
-                                name(), worker, DurationConverter.format(limit)));
+                                name(), worker, PlainText.duration(limit)));
             }
             final boolean wasWaiting = worker.isEmpty();
             out.println(

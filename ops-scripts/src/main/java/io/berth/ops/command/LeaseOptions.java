@@ -2,6 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.client.PolicyInfo;
 import io.berth.errors.Failure;
+import io.berth.ops.output.PlainText;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -26,7 +27,7 @@ final class LeaseOptions extends SettingOptions {
         Checks.check(
                 lease.equals(shortest)
                         || lease.compareTo(shortest) > 0 && lease.compareTo(LONGEST) <= 0,
-                "--lease is " + DurationConverter.format(shortest) + " (berth.cell.lease) to 30s");
+                "--lease is " + PlainText.duration(shortest) + " (berth.cell.lease) to 30s");
         return lease;
     }
 }

@@ -5,6 +5,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionVersions;
 import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.output.PlainText;
 import io.berth.ops.rollout.ConnectedCluster;
 import io.berth.ops.rollout.Rollout;
 import io.berth.ops.rollout.RolloutPlan;
@@ -178,7 +179,7 @@ final class RolloutCommand extends ReportingCommand {
         } else if (stepTime.compareTo(timeout) < 0) {
             output.tell(
                     "berth: --step-time is shorter than the timeout of "
-                            + DurationConverter.format(timeout)
+                            + PlainText.duration(timeout)
                             + ", so calls that hang may go unnoticed");
         }
         return new RolloutPlan(alias, oldVersion, newVersion, weights, stepTime, maxWait, rule);

@@ -30,10 +30,7 @@ final class RolloutText implements Rollout.Listener {
     void begin() {
         out.printf(
                 "rolling %s from version %s to %s, in steps of at least %s%n",
-                title(),
-                plan.oldVersion(),
-                plan.newVersion(),
-                DurationConverter.format(plan.stepTime()));
+                title(), plan.oldVersion(), plan.newVersion(), PlainText.duration(plan.stepTime()));
         out.println(
                 "Ctrl-C rolls back. If this command is killed, the weights stay as they are; "
                         + remedy());

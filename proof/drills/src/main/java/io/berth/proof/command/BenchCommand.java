@@ -20,10 +20,10 @@ import io.berth.ops.ProofCommand;
 import io.berth.ops.Subcommands;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.Cleanup;
-import io.berth.ops.command.DurationConverter;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.Machine;
+import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
@@ -307,8 +307,8 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
                 String.format(
                         "rounds: %s, turns of %s, each after a warm-up of %s",
                         plan.rounds(),
-                        DurationConverter.format(Duration.ofNanos(plan.sliceNs())),
-                        DurationConverter.format(Duration.ofNanos(plan.runInNs()))));
+                        PlainText.duration(Duration.ofNanos(plan.sliceNs())),
+                        PlainText.duration(Duration.ofNanos(plan.runInNs()))));
         settings(plan, report).forEach((key, value) -> out.println(key + ": " + value));
         final CostTable costs = new CostTable();
         report.results()
