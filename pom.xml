@@ -31,6 +31,7 @@
     <module>libraries/http-routes</module>
     <module>libraries/catalog</module>
     <module>libraries/templates</module>
+    <module>libraries/deployments</module>
     <module>services/worker</module>
     <module>services/front-end</module>
     <module>services/event-store</module>
@@ -105,6 +106,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>

@@ -1,7 +1,7 @@
 package io.berth.ops;
 
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
+import io.berth.text.PlainText;
 import java.io.PrintStream;
 
 /** A command's two output streams: one for results and progress, and one for errors. */

@@ -1,8 +1,8 @@
 package io.berth.ops;
 
 import io.berth.errors.Errors;
-import io.berth.ops.output.PlainText;
 import io.berth.ops.routes.RoutesCommand;
+import io.berth.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

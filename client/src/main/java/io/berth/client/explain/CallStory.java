@@ -1,6 +1,6 @@
 package io.berth.client.explain;
 
-import static io.berth.client.explain.Amounts.duration;
+import static io.berth.text.Amounts.duration;
 
 import io.berth.client.ExplainedCall;
 import io.berth.client.protocol.EndReason;
@@ -11,6 +11,7 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.StartCause;
+import io.berth.text.Amounts;
 import io.berth.wire.CpuLoad;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -14,7 +14,7 @@ final class FunctionNames {
     private static final long FRESH_NS = 1_000_000_000L;
 
     /** One name and the function, or the two weighted versions, that it resolves to. */
-    static final class Entry {
+    public static final class Entry {
         final int handle;
         final String tenant;
         final String name;

@@ -27,7 +27,7 @@ final class TermList {
     private static final long UNKNOWN = -1;
 
     /** A term or snapshot part. {@code position} is the snapshot's, or the term's end or -1. */
-    record Entry(
+    public record Entry(
             int index,
             long recordingId,
             long termId,

@@ -24,7 +24,7 @@ public final class SettingsFile {
     private final List<String> warnings = new ArrayList<>();
 
     /** A value and its line number, counted from 1. */
-    record Entry(String value, int line) {}
+    public record Entry(String value, int line) {}
 
     SettingsFile(final List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {

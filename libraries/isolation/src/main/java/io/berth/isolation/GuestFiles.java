@@ -97,7 +97,7 @@ final class GuestFiles {
      * @param source the host path of a mount, or the destination of a link.
      * @param bytes the size of a scratch mount.
      */
-    record Entry(Type type, Path target, Path source, long bytes) {
+    public record Entry(Type type, Path target, Path source, long bytes) {
         static Entry readOnly(final Path target, final Path source) {
             return new Entry(Type.READ_ONLY, target, source, 0);
         }

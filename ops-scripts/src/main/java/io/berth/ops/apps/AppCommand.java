@@ -1,5 +1,6 @@
 package io.berth.ops.apps;
 
+import io.berth.deploy.AppCluster;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.ConnectOptions;
 import io.berth.ops.command.FunctionOptions;

@@ -1,12 +1,15 @@
 package io.berth.ops.apps;
 
+import io.berth.deploy.AppRecord;
+import io.berth.deploy.Plan;
+import io.berth.deploy.Release;
 import io.berth.ops.command.SetUpCommand;
 import io.berth.ops.output.Choices;
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.routes.Site;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
+import io.berth.text.PlainText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

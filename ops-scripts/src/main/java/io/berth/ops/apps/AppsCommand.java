@@ -1,14 +1,20 @@
 package io.berth.ops.apps;
 
+import io.berth.deploy.AppCluster;
+import io.berth.deploy.AppRecord;
+import io.berth.deploy.Plan;
+import io.berth.deploy.Release;
+import io.berth.deploy.Step;
+import io.berth.deploy.Transition;
 import io.berth.errors.Failure;
 import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.command.HelpCommand;
 import io.berth.ops.command.HostOptions;
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
 import io.berth.templates.FunctionSpec;
+import io.berth.text.PlainText;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,17 +1,25 @@
 package io.berth.ops.apps;
 
+import io.berth.concurrent.Cleanup;
+import io.berth.deploy.AppCluster;
+import io.berth.deploy.AppRecord;
+import io.berth.deploy.Doubts;
+import io.berth.deploy.Plan;
+import io.berth.deploy.Release;
+import io.berth.deploy.ReleaseFile;
+import io.berth.deploy.Step;
+import io.berth.deploy.Transition;
 import io.berth.errors.UserError;
 import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.ops.command.Checks;
-import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.HostOptions;
 import io.berth.ops.command.LocalStart;
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
 import io.berth.templates.Application;
 import io.berth.templates.MissingValue;
+import io.berth.text.PlainText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

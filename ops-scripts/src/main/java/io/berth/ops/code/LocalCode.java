@@ -7,7 +7,7 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.SourceTree;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
-import io.berth.ops.output.PlainText;
+import io.berth.text.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

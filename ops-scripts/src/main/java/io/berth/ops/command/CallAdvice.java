@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.client.protocol.EndReason;
 import io.berth.ops.cell.InvokeTool;
-import io.berth.ops.output.PlainText;
+import io.berth.text.PlainText;
 import io.berth.wire.ResultAttributes;
 import java.io.IOException;
 import java.util.stream.Collectors;

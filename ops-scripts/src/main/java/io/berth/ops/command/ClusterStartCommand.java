@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.warmup.WarmUpSettings;
+import io.berth.concurrent.Cleanup;
 import io.berth.config.ConfigurationException;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;

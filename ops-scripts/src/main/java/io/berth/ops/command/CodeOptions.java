@@ -5,7 +5,7 @@ import io.berth.catalog.DeclaredOptions;
 import io.berth.catalog.FunctionDefinition;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
-import io.berth.ops.apps.Step;
+import io.berth.deploy.Step;
 import io.berth.ops.code.EnvFile;
 import io.berth.ops.code.SandboxFlags;
 import java.nio.file.Files;

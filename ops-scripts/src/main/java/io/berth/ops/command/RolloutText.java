@@ -2,10 +2,10 @@ package io.berth.ops.command;
 
 import io.berth.client.FunctionVersions;
 import io.berth.control.activity.CallStats;
-import io.berth.ops.output.PlainText;
-import io.berth.ops.rollout.Comparison;
-import io.berth.ops.rollout.Rollout;
-import io.berth.ops.rollout.RolloutPlan;
+import io.berth.rollout.Comparison;
+import io.berth.rollout.Rollout;
+import io.berth.rollout.RolloutPlan;
+import io.berth.text.PlainText;
 import io.berth.wire.Drafts;
 import io.berth.wire.Route;
 import java.io.PrintStream;

@@ -4,6 +4,7 @@ import io.berth.aws.FunctionName;
 import io.berth.client.FunctionSettings;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.concurrent.Cleanup;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;

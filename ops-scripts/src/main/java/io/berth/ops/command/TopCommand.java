@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.concurrent.Await;
+import io.berth.concurrent.Cleanup;
 import io.berth.control.AnyNode;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.control.activity.VersionActivity;

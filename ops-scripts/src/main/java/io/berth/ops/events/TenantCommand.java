@@ -4,7 +4,7 @@ import io.berth.events.QueueInfo;
 import io.berth.events.Target;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.FunctionOptions;
-import io.berth.ops.output.PlainText;
+import io.berth.text.PlainText;
 import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Option;

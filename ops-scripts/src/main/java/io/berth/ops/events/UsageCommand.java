@@ -4,7 +4,7 @@ import io.berth.events.usage.UsageGap;
 import io.berth.events.usage.UsageRow;
 import io.berth.ops.command.Checks;
 import io.berth.ops.command.TimeConverter;
-import io.berth.ops.output.PlainText;
+import io.berth.text.PlainText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

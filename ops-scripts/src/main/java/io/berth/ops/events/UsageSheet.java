@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageRow;
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
+import io.berth.text.PlainText;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -2,7 +2,7 @@ package io.berth.ops.install;
 
 import io.berth.config.AddressText;
 import io.berth.errors.UserError;
-import io.berth.ops.output.PlainText;
+import io.berth.text.PlainText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -6,7 +6,7 @@ import io.berth.code.FileTrees;
 import io.berth.code.SourceTree;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
-import io.berth.ops.output.PlainText;
+import io.berth.text.PlainText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.berth.ops.output;
 
+import io.berth.text.PlainText;
 import io.berth.wire.CpuLoad;
 
 /** Formats CPU figures consistently for all commands. */

@@ -1,5 +1,6 @@
 package io.berth.ops.output;
 
+import io.berth.text.PlainText;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.util.Locale;

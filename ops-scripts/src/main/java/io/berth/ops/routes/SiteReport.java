@@ -1,10 +1,10 @@
 package io.berth.ops.routes;
 
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
 import io.berth.routes.SiteJson;
+import io.berth.text.PlainText;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.berth.ops.top;
 
-import io.berth.ops.output.PlainText;
 import io.berth.placement.view.CellOverview;
 import io.berth.placement.view.CellOverview.FunctionUse;
 import io.berth.placement.view.CellOverview.Latency;
+import io.berth.text.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,17 +1,17 @@
 package io.berth.ops.top;
 
-import static io.berth.ops.output.PlainText.number;
+import static io.berth.text.PlainText.number;
 
 import io.berth.control.activity.CallStats;
 import io.berth.control.activity.VersionActivity;
 import io.berth.ops.cluster.CellLook;
 import io.berth.ops.output.LoadText;
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.TextTable;
 import io.berth.placement.view.CellOverview;
 import io.berth.placement.view.CellOverview.TenantUse;
 import io.berth.placement.view.CellOverview.WorkerUse;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.text.PlainText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;

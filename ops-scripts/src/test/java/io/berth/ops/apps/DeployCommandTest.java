@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.deploy.Release;
+import io.berth.deploy.ReleaseFile;
 import io.berth.ops.BerthCommand;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;

@@ -2,6 +2,8 @@ package io.berth.ops.apps;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.deploy.Release;
+import io.berth.deploy.ReleaseFile;
 import io.berth.routes.ApiKind;
 import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** An entry of {@code Resources}. Unless a reader claims it, it is reported as left out. */
-final class Resource {
+public final class Resource {
     private final String id;
     private final String type;
     private final Property entry;

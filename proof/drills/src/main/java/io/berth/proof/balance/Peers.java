@@ -2,7 +2,7 @@ package io.berth.proof.balance;
 
 import io.berth.bench.latency.ThreadTimes;
 import io.berth.errors.Failure;
-import io.berth.ops.output.PlainText;
+import io.berth.text.PlainText;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;

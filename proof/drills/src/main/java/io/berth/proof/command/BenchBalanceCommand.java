@@ -1,20 +1,20 @@
 package io.berth.proof.command;
 
+import io.berth.concurrent.Cleanup;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.command.Checks;
-import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.Machine;
-import io.berth.ops.output.PlainText;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.balance.BalanceBench;
 import io.berth.proof.balance.Comparison;
 import io.berth.proof.balance.Host;
 import io.berth.proof.balance.Part;
+import io.berth.text.PlainText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

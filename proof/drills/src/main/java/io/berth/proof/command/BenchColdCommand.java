@@ -2,11 +2,11 @@ package io.berth.proof.command;
 
 import io.berth.bench.latency.LatencyPlan;
 import io.berth.bench.latency.PairedRatio;
+import io.berth.concurrent.Cleanup;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.command.Checks;
-import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.MegabytesConverter;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.Choices;

@@ -2,8 +2,8 @@ package io.berth.proof.command;
 
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
+import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
-import io.berth.ops.command.Cleanup;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.bookings.SharingBench;
 import io.berth.proof.failover.FailoverBench;

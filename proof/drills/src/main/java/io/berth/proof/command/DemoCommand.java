@@ -1,9 +1,9 @@
 package io.berth.proof.command;
 
+import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
-import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.proof.demo.Demo;
 import io.berth.proof.demo.DemoReport;

@@ -1,5 +1,6 @@
 package io.berth.proof.command;
 
+import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
 import io.berth.explore.Exploration;
 import io.berth.explore.ExploreSettings;
@@ -11,7 +12,6 @@ import io.berth.explore.Walker;
 import io.berth.ops.Output;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
-import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.ProgressLine;
 import io.berth.simulation.Tampering;

@@ -1,11 +1,11 @@
 package io.berth.proof.command;
 
+import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.Output;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.command.Checks;
-import io.berth.ops.command.Cleanup;
 import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.JsonReport;
 import io.berth.ops.output.ProgressLine;

@@ -1,0 +1,2 @@
+/** Formats numbers and untrusted text for people. */
+package io.berth.text;

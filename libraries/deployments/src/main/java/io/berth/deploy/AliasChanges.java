@@ -1,0 +1,118 @@
+package io.berth.deploy;
+
+import io.berth.aws.FunctionName;
+import io.berth.catalog.AliasEditor;
+import io.berth.catalog.Change;
+import io.berth.catalog.StoredFunction;
+import io.berth.client.FunctionSettings;
+import io.berth.code.Manifest;
+import io.berth.templates.FunctionSpec;
+import io.berth.wire.Qualifier;
+import io.berth.wire.Route;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Plans the aliases of one function, with their versions and provisioned concurrency. */
+final class AliasChanges {
+    /** How many of the versions that the application has published are kept. */
+    private static final int KEPT_VERSIONS = 3;
+
+    private final Plan plan;
+    private final AppCluster cluster;
+    private final FunctionSpec spec;
+
+    AliasChanges(final Plan plan, final FunctionSpec spec) {
+        this.plan = plan;
+        this.spec = spec;
+        cluster = plan.cluster;
+    }
+
+    /** {@code live} is null for a new function. */
+    void plan(final StoredFunction live, final Manifest manifest) {
+        for (final FunctionSpec.Alias alias : spec.aliases()) {
+            final Qualifier now = live == null ? null : live.versions().find(alias.name());
+            if (now == null) {
+                plan.create(Plan.Phase.ALIASES, resourceOf(alias.name()), "", () -> point(alias));
+            } else {
+                plan.update(
+                        Plan.Phase.ALIASES,
+                        resourceOf(alias.name()),
+                        new Differences()
+                                .name("version", runs(live, now.route(), alias, manifest), true)
+                                .value(
+                                        "provisioned concurrency",
+                                        now.provisioned(),
+                                        alias.provisionedConcurrency()),
+                        () -> point(alias));
+            }
+        }
+        for (final String name : plan.dropped(this::aliasesIn)) {
+            if (live != null && live.versions().find(name) != null) {
+                plan.delete(
+                        Plan.Phase.OLD_ALIASES,
+                        resourceOf(name),
+                        () -> cluster.catalog.delete(live.as(name).name()));
+            }
+        }
+    }
+
+    private Stream<String> aliasesIn(final Release release) {
+        return release.functions().stream()
+                .filter(one -> one.name().equals(spec.name()))
+                .flatMap(one -> one.aliases().stream())
+                .map(FunctionSpec.Alias::name);
+    }
+
+    private Plan.Resource resourceOf(final String alias) {
+        return new Plan.Resource("alias", spec.name() + ':' + alias);
+    }
+
+    /** Returns whether all calls on this route run what the release asks for. */
+    private boolean runs(
+            final StoredFunction live,
+            final Route route,
+            final FunctionSpec.Alias alias,
+            final Manifest manifest) {
+        if (!alias.publishes() || route.version() == 0 || route.secondVersion() != 0) {
+            return !alias.publishes() && route.version() == 0;
+        }
+        final FunctionSettings version =
+                cluster.catalog.describe(live.asVersion(route.version())).settings();
+        return version.code().equals(manifest.digest())
+                && version.memoryMb() == spec.memoryMb()
+                && version.timeoutNs() == TimeUnit.SECONDS.toNanos(spec.timeoutS());
+    }
+
+    private void point(final FunctionSpec.Alias alias) {
+        final FunctionName function = cluster.nameOf(spec.name());
+        final int version =
+                alias.publishes() ? cluster.catalog.change(function, this::publication) : 0;
+        new AliasEditor(cluster.catalog, function)
+                .set(alias.name(), Route.to(version), alias.provisionedConcurrency());
+        prune();
+    }
+
+    private Change publication(final StoredFunction live) {
+        cluster.catalog.nextVersion(live).ifPresent(next -> next.setApplication(plan.application));
+        return Change.PUBLISH;
+    }
+
+    /** Deletes the application's old versions, apart from those that are still in use. */
+    private void prune() {
+        final StoredFunction live = cluster.function(spec.name());
+        final List<StoredFunction> own =
+                live.versions().versions().stream()
+                        .skip(1)
+                        .map(one -> live.as(one.name()))
+                        .filter(one -> one.application().equals(plan.application))
+                        .toList();
+        for (final StoredFunction old : own.subList(0, Math.max(0, own.size() - KEPT_VERSIONS))) {
+            if (live.versions().aliasesOf(old.qualifier().route().version()).isEmpty()
+                    && old.qualifier().provisioned() == 0
+                    && cluster.isIdle(old)) {
+                cluster.catalog.delete(old.name());
+            }
+        }
+    }
+}

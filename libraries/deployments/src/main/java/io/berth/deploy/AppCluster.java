@@ -1,0 +1,63 @@
+package io.berth.deploy;
+
+import io.berth.aws.FunctionName;
+import io.berth.catalog.Catalog;
+import io.berth.catalog.LayerCatalog;
+import io.berth.catalog.SiteCatalog;
+import io.berth.catalog.StoredFunction;
+import io.berth.catalog.TenantStorage;
+import io.berth.client.FunctionInfo;
+import io.berth.errors.Failure;
+import io.berth.events.EventClient;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** One tenant's part of a cluster, as a deployment uses it. For one thread. */
+public final class AppCluster {
+    public final String tenant;
+    public final Catalog catalog;
+    final Consumer<String> notices;
+    final EventClient events;
+    public final AppCatalog apps;
+    final LayerCatalog layers;
+    final SiteCatalog sites;
+
+    private final Set<String> warnings = new HashSet<>();
+
+    /** {@code notices} receives lines for the user. */
+    public AppCluster(final Catalog catalog, final String tenant, final Consumer<String> notices) {
+        this.catalog = catalog;
+        this.tenant = tenant;
+        this.notices = notices;
+        events = catalog.events.store;
+        apps = new AppCatalog(catalog.storage, tenant);
+        layers = new LayerCatalog(catalog.storage);
+        sites = new SiteCatalog(catalog.storage);
+        if (!catalog.storage.hasDocuments()) {
+            throw new Failure(TenantStorage.needDocuments("applications"));
+        }
+    }
+
+    FunctionName nameOf(final String function) {
+        return new FunctionName(tenant, function);
+    }
+
+    /** Reads a function, which need not exist. */
+    StoredFunction function(final String name) {
+        return catalog.read(nameOf(name));
+    }
+
+    /** Returns whether a function or version has no running or queued call, and no booking. */
+    boolean isIdle(final StoredFunction version) {
+        final FunctionInfo info = catalog.find(version.name());
+        return info == null || info.inFlight() == 0 && info.queued() == 0;
+    }
+
+    /** Reports a warning once, however many functions cause it. */
+    void warn(final String warning) {
+        if (warnings.add(warning)) {
+            notices.accept("warning: " + warning);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.berth.deploy;
+
+import io.berth.templates.Application;
+import io.berth.templates.FunctionSpec;
+import io.berth.templates.Omission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The signs that a deployment would damage a running application by mistake. Each could also be
+ * intended, so {@code --force} overrides them.
+ */
+public final class Doubts {
+    private static final String REMEDY = ", or give --force if this is intended";
+
+    private Doubts() {}
+
+    /**
+     * Returns a line with the cause and the remedy for each sign.
+     *
+     * @param withoutHandler the functions whose code has no file for their handler.
+     * @param isNamed whether the user has given the application's name.
+     */
+    public static List<String> about(
+            final Release current,
+            final Plan plan,
+            final Application application,
+            final Set<String> withoutHandler,
+            final boolean isNamed) {
+        final List<String> doubts = new ArrayList<>();
+        final boolean deletes =
+                plan.due().stream().anyMatch(change -> change.action() == Plan.Action.DELETE)
+                        || losesRoutes(current, plan.wanted);
+        for (final Omission omission : application.omissions()) {
+            // A misspelt key or type is left out, and what it stood for then counts as removed.
+            if (deletes && omission.matters() && !current.leftOut().contains(omission.subject())) {
+                doubts.add(
+                        "%s: %s is newly left out, and a part of the application would be deleted: check its spelling and indentation"
+                                        .formatted(omission.position(), omission.subject())
+                                + REMEDY);
+            }
+        }
+        final Set<String> running =
+                current.functions().stream().map(FunctionSpec::name).collect(Collectors.toSet());
+        final Set<Plan.Resource> changed =
+                plan.due().stream().map(Plan.Change::resource).collect(Collectors.toSet());
+        for (final FunctionSpec function : application.functions()) {
+            if (withoutHandler.contains(function.name())
+                    && running.contains(function.name())
+                    && changed.contains(new Plan.Resource("function", function.name()))) {
+                doubts.add(
+                        "%s: function %s would be replaced by code that has no file for the handler %s: check the handler and the path of the code"
+                                        .formatted(
+                                                function.position(),
+                                                function.name(),
+                                                function.handler())
+                                + REMEDY);
+            }
+        }
+        if (!isNamed
+                && running.size() > 1
+                && application.functions().stream()
+                        .map(FunctionSpec::name)
+                        .noneMatch(running::contains)) {
+            doubts.add(
+                    "all functions of application %s would be deleted: if it comes from another template, give this one another --name"
+                                    .formatted(application.name())
+                            + REMEDY);
+        }
+        return doubts;
+    }
+
+    private static boolean losesRoutes(final Release current, final Release wanted) {
+        return !routesOf(wanted).containsAll(routesOf(current));
+    }
+
+    private static Set<String> routesOf(final Release release) {
+        return release.sites().stream()
+                .flatMap(
+                        site ->
+                                site.routes().stream()
+                                        .map(route -> site.name() + ' ' + route.shape()))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,142 @@
+package io.berth.deploy;
+
+import io.berth.catalog.EventSettings;
+import io.berth.errors.Failure;
+import io.berth.events.EventStoreException;
+import io.berth.events.InvokeConfig;
+import io.berth.events.Outcome;
+import io.berth.events.Target;
+import io.berth.templates.FunctionSpec;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plans what an application has in the event store: settings for asynchronous calls, schedules and
+ * mappings. An application without any of them needs no event store.
+ */
+final class EventChanges {
+    private final Plan plan;
+    private final AppCluster cluster;
+
+    EventChanges(final Plan plan) {
+        this.plan = plan;
+        cluster = plan.cluster;
+    }
+
+    void plan() throws IOException {
+        try {
+            planConfigs();
+            checkDeadLetterQueues();
+            new ScheduleChanges(plan).plan();
+            new MappingChanges(plan).plan();
+        } catch (final EventStoreException ex) {
+            if (ex.outcome() == Outcome.NO_STORE) {
+                throw new Failure(
+                        "the application has schedules, mappings or event settings, but "
+                                + EventSettings.NO_STORE,
+                        ex);
+            }
+            throw ex;
+        }
+    }
+
+    private static Stream<InvokeConfig> configsIn(final Release release) {
+        return release.functions().stream().flatMap(function -> function.invokeConfigs().stream());
+    }
+
+    private static Plan.Resource resourceOf(final String function) {
+        return new Plan.Resource("event settings", function);
+    }
+
+    private Optional<InvokeConfig> find(final Target target) {
+        return cluster == null
+                ? Optional.empty()
+                : cluster.events.configs(cluster.tenant, target.function()).stream()
+                        .filter(one -> one.target().qualifier().equals(target.qualifier()))
+                        .findFirst();
+    }
+
+    private void planConfigs() {
+        for (final InvokeConfig config : configsIn(plan.wanted).toList()) {
+            final Plan.Resource resource = resourceOf(config.target().qualifiedName());
+            final InvokeConfig now = find(config.target()).orElse(null);
+            final Step step =
+                    () ->
+                            EventSettings.require(
+                                    cluster.events.putConfig(
+                                            new InvokeConfig(
+                                                    config.target(),
+                                                    config.retries(),
+                                                    config.onSuccess(),
+                                                    config.onFailure(),
+                                                    System.currentTimeMillis())),
+                                    "a destination does not exist");
+            if (now == null) {
+                plan.create(Plan.Phase.EVENT_SETTINGS, resource, "", step);
+            } else {
+                plan.update(
+                        Plan.Phase.EVENT_SETTINGS,
+                        resource,
+                        new Differences()
+                                .value(
+                                        "retries",
+                                        now.retries().retriesOrDefault(),
+                                        config.retries().retriesOrDefault())
+                                .value(
+                                        "maximum age in seconds",
+                                        now.retries().ageOrDefaultMs() / 1_000,
+                                        config.retries().ageOrDefaultMs() / 1_000)
+                                .value(
+                                        "destination on success",
+                                        now.onSuccess(),
+                                        config.onSuccess())
+                                .value(
+                                        "destination on failure",
+                                        now.onFailure(),
+                                        config.onFailure()),
+                        step);
+            }
+        }
+        for (final String name :
+                plan.dropped(
+                        release ->
+                                configsIn(release)
+                                        .map(config -> config.target().qualifiedName()))) {
+            find(Target.of(cluster.tenant, name))
+                    .filter(config -> isKept(config.target().function()))
+                    .ifPresent(
+                            config ->
+                                    plan.delete(
+                                            Plan.Phase.OLD_SETTINGS,
+                                            resourceOf(name),
+                                            () ->
+                                                    requireGone(
+                                                            cluster.events.deleteConfig(
+                                                                    config.target()))));
+        }
+    }
+
+    /** The settings of any other function are deleted with it. */
+    private boolean isKept(final String function) {
+        return plan.wanted.functions().stream().anyMatch(spec -> spec.name().equals(function));
+    }
+
+    /** Throws unless a change was made, or its subject no longer exists. */
+    static void requireGone(final Outcome outcome) {
+        EventSettings.require(outcome, null);
+    }
+
+    private void checkDeadLetterQueues() throws IOException {
+        for (final FunctionSpec spec :
+                cluster == null ? List.<FunctionSpec>of() : plan.wanted.functions()) {
+            plan.attempt(
+                    spec.position(),
+                    new Plan.Resource("dead-letter queue", spec.name()),
+                    () ->
+                            cluster.catalog.events.checkDeadLetterQueue(
+                                    cluster.tenant, spec.deadLetterTarget()));
+        }
+    }
+}

@@ -1,0 +1,287 @@
+package io.berth.deploy;
+
+import io.berth.catalog.Change;
+import io.berth.catalog.FunctionDefinition;
+import io.berth.catalog.FunctionFiles;
+import io.berth.catalog.StoredFunction;
+import io.berth.client.FunctionSettings;
+import io.berth.code.FunctionRuntime;
+import io.berth.code.FunctionSetting;
+import io.berth.code.Layer;
+import io.berth.code.LogSettings;
+import io.berth.code.Manifest;
+import io.berth.concurrent.Await;
+import io.berth.events.EventStoreException;
+import io.berth.events.Page;
+import io.berth.events.QueueInfo;
+import io.berth.templates.FunctionSpec;
+import io.berth.text.PlainText;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Plans an application's functions. Settings that templates cannot express, such as keep-alive and
+ * labels, stay as they are.
+ */
+final class FunctionChanges {
+    /**
+     * Bounds the wait for a function that is still called directly. Running calls finish anyway.
+     */
+    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(45);
+
+    private static final Duration DRAIN_INTERVAL = Duration.ofMillis(100);
+
+    private final Plan plan;
+    private final AppCluster cluster;
+    private final LayerChanges layers;
+    private boolean isStoreAway;
+
+    FunctionChanges(final Plan plan, final LayerChanges layers) {
+        this.plan = plan;
+        this.layers = layers;
+        cluster = plan.cluster;
+    }
+
+    void plan() throws IOException {
+        for (final FunctionSpec spec : plan.wanted.functions()) {
+            plan.attempt(spec.position(), resourceOf(spec.name()), () -> plan(spec));
+        }
+        for (final String name :
+                plan.dropped(release -> release.functions().stream().map(FunctionSpec::name))) {
+            if (isOwn(cluster.function(name))) {
+                plan.delete(Plan.Phase.OLD_FUNCTIONS, resourceOf(name), () -> delete(name));
+            }
+        }
+    }
+
+    private static Plan.Resource resourceOf(final String name) {
+        return new Plan.Resource("function", name);
+    }
+
+    private boolean isOwn(final StoredFunction live) {
+        return live.application().equals(plan.application);
+    }
+
+    private StoredFunction own(final StoredFunction live) {
+        if (live.versions().exists() && !isOwn(live)) {
+            throw plan.notOwn(live.application(), "berth functions delete " + live.name().name());
+        }
+        return live;
+    }
+
+    private void plan(final FunctionSpec spec) throws IOException {
+        final StoredFunction live = cluster == null ? null : own(cluster.function(spec.name()));
+        final boolean exists = live != null && live.versions().exists();
+        final FunctionSettings settings = settingsOf(live, spec);
+        final Manifest now = exists ? cluster.catalog.files.manifest(settings) : null;
+        final Manifest manifest = definitionOf(spec, settings, now).manifest();
+        if (exists) {
+            plan.update(
+                    Plan.Phase.FUNCTIONS,
+                    resourceOf(spec.name()),
+                    differences(live, settings, now, spec, manifest),
+                    () -> deploy(spec));
+        } else {
+            plan.create(
+                    Plan.Phase.NEW_FUNCTIONS,
+                    resourceOf(spec.name()),
+                    "%s, %s MB, %s s".formatted(spec.runtime(), spec.memoryMb(), spec.timeoutS()),
+                    () -> deploy(spec));
+        }
+        new AliasChanges(plan, spec).plan(exists ? live : null, manifest);
+        new UrlChanges(plan, spec).plan(exists ? live : null);
+        showDeadLetterQueue(spec, FunctionSetting.DEAD_LETTER_QUEUE.in(now));
+    }
+
+    /** A plan lists the queue as a resource, although it changes with its function. */
+    private void showDeadLetterQueue(final FunctionSpec spec, final String now) {
+        final Plan.Resource resource = new Plan.Resource("dead-letter queue", spec.name());
+        final String queue = spec.deadLetterTarget();
+        if (!now.isEmpty() && !queue.isEmpty()) {
+            plan.update(
+                    Plan.Phase.EVENT_SETTINGS,
+                    resource,
+                    new Differences().name("queue", now, queue),
+                    () -> {});
+        } else if (!queue.isEmpty()) {
+            plan.create(Plan.Phase.EVENT_SETTINGS, resource, queue, () -> {});
+        } else if (!now.isEmpty()) {
+            plan.delete(Plan.Phase.OLD_SETTINGS, resource, () -> {});
+        }
+    }
+
+    private FunctionSettings settingsOf(final StoredFunction live, final FunctionSpec spec) {
+        return live != null && live.exists()
+                ? cluster.catalog.describe(live).settings()
+                : FunctionSettings.defaults(
+                        cluster == null ? "default" : cluster.tenant, spec.name());
+    }
+
+    /** {@code now} is the function's current manifest, or null. */
+    private FunctionDefinition definitionOf(
+            final FunctionSpec spec, final FunctionSettings base, final Manifest now)
+            throws IOException {
+        final Release.Code code =
+                plan.wanted
+                        .functionCode()
+                        .getOrDefault(
+                                spec.name(),
+                                now == null
+                                        ? Release.Code.UNKNOWN
+                                        : new Release.Code(now.archive(), now.archiveBytes(), 0));
+        final List<Layer> own = layers.of(spec, now == null ? List.of() : now.options().layers());
+        Layer.checkTotal(own, code.unpackedBytes());
+        final FunctionSpec.Logging logging = spec.logging();
+        final long reserved =
+                spec.reservedConcurrency() == null
+                        ? FunctionSettings.NONE_RESERVED
+                        : spec.reservedConcurrency();
+        final FunctionDefinition definition = new FunctionDefinition(base, null);
+        definition.settings =
+                base.with(
+                        s -> {
+                            s.memoryMb = spec.memoryMb();
+                            s.timeoutNs = TimeUnit.SECONDS.toNanos(spec.timeoutS());
+                            s.reservedConcurrency = reserved;
+                        });
+        definition.options.set(
+                draft -> {
+                    draft.runtimeName = FunctionRuntime.nameWithVersion(spec.runtime());
+                    draft.tmpMb = spec.storageMb();
+                    draft.layers = own;
+                    if (logging.format().equalsIgnoreCase("JSON")) {
+                        draft.logging =
+                                new LogSettings(
+                                        true,
+                                        levelOf(logging.applicationLevel()),
+                                        levelOf(logging.systemLevel()),
+                                        "");
+                    }
+                });
+        definition.useStored(code.archive(), code.bytes());
+        definition.runtime = FunctionRuntime.parse(spec.runtime());
+        definition.handler = spec.handler();
+        definition.environment = spec.environment();
+        spec.settings().forEach((setting, value) -> setting.set(definition.fields, value));
+        return definition;
+    }
+
+    private static String levelOf(final String given) {
+        return given.isEmpty() ? "INFO" : given.toUpperCase(Locale.ROOT);
+    }
+
+    private static Differences differences(
+            final StoredFunction live,
+            final FunctionSettings settings,
+            final Manifest now,
+            final FunctionSpec spec,
+            final Manifest wanted) {
+        final Differences found = new Differences();
+
+        found.name("code", now == null ? null : now.archive(), wanted.archive());
+        if (now != null) {
+            found.value("runtime", runtimeOf(now), runtimeOf(wanted))
+                    .value("handler", now.handler(), wanted.handler())
+                    .keys("variable", now.environment(), wanted.environment())
+                    .name("layers", now.options().layers(), wanted.options().layers())
+                    .value(
+                            "ephemeral storage",
+                            now.options().tmpMb() + " MB",
+                            wanted.options().tmpMb() + " MB")
+                    .value(
+                            "architecture",
+                            now.options().architecture(),
+                            wanted.options().architecture())
+                    .name("logging", now.options().logging(), wanted.options().logging());
+            for (final FunctionSetting setting : FunctionSetting.values()) {
+                found.name(setting.label, setting.in(now), setting.in(wanted));
+            }
+            if (found.list().isEmpty()) {
+                found.name("settings without effect", now, wanted);
+            }
+        }
+        final Map<String, String> tags = new HashMap<>();
+        live.tags().forEachEntry((key, value) -> tags.put(key, value.asText()));
+        final long reserved = settings.reservedConcurrency();
+        return found.value("memory", settings.memoryMb() + " MB", spec.memoryMb() + " MB")
+                .value(
+                        "timeout",
+                        PlainText.duration(Duration.ofNanos(settings.timeoutNs())),
+                        PlainText.duration(Duration.ofSeconds(spec.timeoutS())))
+                .value(
+                        "reserved concurrency",
+                        reserved == FunctionSettings.NONE_RESERVED ? "" : "" + reserved,
+                        Objects.toString(spec.reservedConcurrency(), ""))
+                .keys("tag", tags, spec.tags())
+                .name(
+                        "recursion",
+                        live.recursion(() -> null) == StoredFunction.Recursion.ALLOW,
+                        spec.allowsRecursion());
+    }
+
+    private static String runtimeOf(final Manifest manifest) {
+        return manifest.options().runtimeName().isEmpty()
+                ? manifest.runtime().text()
+                : manifest.options().runtimeName();
+    }
+
+    private void deploy(final FunctionSpec spec) {
+        cluster.catalog.change(cluster.nameOf(spec.name()), live -> deployment(own(live), spec));
+    }
+
+    private Change deployment(final StoredFunction live, final FunctionSpec spec) {
+        final FunctionSettings settings = settingsOf(live, spec);
+        final Manifest now = cluster.catalog.files.manifest(settings);
+        final FunctionDefinition definition =
+                FunctionFiles.access(() -> definitionOf(spec, settings, now));
+        live.revise();
+        live.setApplication(plan.application);
+        live.allowRecursion(spec.allowsRecursion());
+        StoredFunction.addTags(live.tags().removeAll(), spec.tags());
+        return new Change.Deploy(definition.store(cluster.catalog, cluster::warn));
+    }
+
+    /** Deleting a function rejects its queued calls, so this lets them start and end first. */
+    private void delete(final String name) throws IOException {
+        final StoredFunction live = cluster.function(name);
+        final BooleanSupplier isIdle =
+                () ->
+                        (isStoreAway || !hasDueEvents(name))
+                                && live.versions().versions().stream()
+                                        .allMatch(one -> cluster.isIdle(live.as(one.name())));
+        if (!isIdle.getAsBoolean()) {
+            cluster.notices.accept("waiting for the calls of " + name + " to end");
+            Await.until(DRAIN_LIMIT, DRAIN_INTERVAL, isIdle);
+        }
+        if (isOwn(cluster.function(name))) {
+            cluster.catalog.delete(live.name());
+        }
+    }
+
+    private boolean hasDueEvents(final String name) {
+        try {
+            String cursor = "";
+            do {
+                final Page<QueueInfo> page = cluster.events.queues(cluster.tenant, cursor);
+                for (final QueueInfo queue : page.items()) {
+                    if (queue.function().equals(name)) {
+                        return queue.counts().running() > 0
+                                || queue.overdueMs() > 0 && !queue.paused();
+                    }
+                }
+                cursor = page.next();
+            } while (!cursor.isEmpty());
+            return false;
+        } catch (final EventStoreException noStore) {
+            isStoreAway = true;
+            return false;
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.berth.deploy;
+
+import io.berth.templates.Position;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The changes that turn what an application has in the cluster into a release. Making a plan
+ * changes nothing. Each step reads again what it changes, because earlier steps precede it.
+ */
+public final class Plan {
+    final String application;
+    public final Release wanted;
+
+    /** Null if the plan is not compared with a cluster. Everything is then created. */
+    public final AppCluster cluster;
+
+    private final List<Release> known;
+    private final List<Change> changes = new ArrayList<>();
+    private final Set<String> obstacles = new LinkedHashSet<>();
+
+    /**
+     * The order of the steps: nothing refers to a resource before it exists or after it is gone.
+     */
+    enum Phase {
+        LAYERS,
+        NEW_FUNCTIONS,
+        FUNCTIONS,
+        ALIASES,
+        URLS,
+        EVENT_SETTINGS,
+        TRIGGERS,
+        SITES,
+        OLD_TRIGGERS,
+        OLD_SETTINGS,
+        OLD_ALIASES,
+        OLD_FUNCTIONS,
+        OLD_LAYERS;
+
+        boolean deletes() {
+            return compareTo(SITES) > 0;
+        }
+    }
+
+    /** What happens to a resource. */
+    enum Action {
+        CREATE,
+        CHANGE,
+        DELETE,
+        UNCHANGED
+    }
+
+    /** A kind of resource and its name, such as a function. */
+    public record Resource(String kind, String name) {
+        @Override
+        public String toString() {
+            return kind + ' ' + name;
+        }
+    }
+
+    /** {@code details} describe a new resource, or list the settings that change. */
+    public record Change(
+            Phase phase, Action action, Resource resource, List<String> details, Step step) {}
+
+    /**
+     * @param known the releases whose resources the application may have.
+     */
+    public Plan(
+            final String application,
+            final Release wanted,
+            final List<Release> known,
+            final AppCluster cluster)
+            throws IOException {
+        this.application = application;
+        this.wanted = wanted;
+        this.known = known;
+        this.cluster = cluster;
+        final LayerChanges layers = new LayerChanges(this);
+        layers.plan();
+        new FunctionChanges(this, layers).plan();
+        // Functions and routes must be restored even if the event store has failed.
+        Step.failureOf(new EventChanges(this)::plan).ifPresent(obstacles::add);
+        new SiteChanges(this).plan();
+        changes.sort(Comparator.comparing(Change::phase));
+    }
+
+    /** Returns all resources, in the order of their steps. */
+    public List<Change> changes() {
+        return changes;
+    }
+
+    /** Returns the changes that have something to do. */
+    public List<Change> due() {
+        return changes.stream().filter(change -> change.action != Action.UNCHANGED).toList();
+    }
+
+    /** Returns the reasons for which the release cannot be deployed, each with its remedy. */
+    public List<String> obstacles() {
+        return List.copyOf(obstacles);
+    }
+
+    public void addObstacles(final List<String> more) {
+        obstacles.addAll(more);
+    }
+
+    /** Returns a part of each release whose resources the application may have. */
+    <T> List<T> known(final Function<Release, Stream<T>> part) {
+        return known.stream().flatMap(part).distinct().toList();
+    }
+
+    /** Returns the values that earlier releases have and the wanted one lacks. */
+    <T> List<T> dropped(final Function<Release, Stream<T>> part) {
+        final Set<T> kept = part.apply(wanted).collect(Collectors.toSet());
+        return known(part).stream().filter(one -> !kept.contains(one)).toList();
+    }
+
+    void create(final Phase phase, final Resource resource, final String summary, final Step step) {
+        changes.add(
+                new Change(
+                        phase,
+                        Action.CREATE,
+                        resource,
+                        summary.isEmpty() ? List.of() : List.of(summary),
+                        step));
+    }
+
+    void update(
+            final Phase phase, final Resource resource, final Differences found, final Step step) {
+        changes.add(
+                new Change(
+                        phase,
+                        found.list().isEmpty() ? Action.UNCHANGED : Action.CHANGE,
+                        resource,
+                        found.list(),
+                        step));
+    }
+
+    void delete(final Phase phase, final Resource resource, final Step step) {
+        changes.add(new Change(phase, Action.DELETE, resource, List.of(), step));
+    }
+
+    /** Plans one resource. If that is refused, the reason becomes an obstacle. */
+    void attempt(final Position position, final Resource resource, final Step planning)
+            throws IOException {
+        try {
+            planning.run();
+        } catch (final IllegalArgumentException ex) {
+            obstacles.add(
+                    (position == null ? "" : position + ": ") + resource + ": " + ex.getMessage());
+        }
+    }
+
+    /**
+     * Returns the refusal to take over a resource.
+     *
+     * @param owner the application that has it, or empty.
+     * @param command the command that deletes it.
+     */
+    IllegalArgumentException notOwn(final String owner, final String command) {
+        return new IllegalArgumentException(
+                owner.isEmpty()
+                        ? "it exists and is not part of application %s: rename it in the template, deploy to another --tenant, or delete it with '%s'"
+                                .formatted(application, command)
+                        : "it is part of application %s: rename it in the template, deploy with another --name or --tenant, or remove it from that application"
+                                .formatted(owner));
+    }
+}

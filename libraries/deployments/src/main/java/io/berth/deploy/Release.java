@@ -1,0 +1,127 @@
+package io.berth.deploy;
+
+import io.berth.code.Archive;
+import io.berth.events.Schedule;
+import io.berth.routes.HostNames;
+import io.berth.routes.Site;
+import io.berth.templates.Application;
+import io.berth.templates.FunctionSpec;
+import io.berth.templates.LayerSpec;
+import io.berth.templates.MappingSpec;
+import io.berth.templates.Omission;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Everything that one deployment puts into the cluster. It refers to no local file, so it can be
+ * deployed again from any machine. A stored release has no positions and no {@code CodeSpec}.
+ *
+ * @param functionCode the zips by function name. A dry run may lack some.
+ * @param parameters the values that were given, which the next deployment uses again.
+ * @param leftOut the subjects of the omissions that matter, so that a new one can be recognised.
+ */
+public record Release(
+        List<FunctionSpec> functions,
+        Map<String, Code> functionCode,
+        List<LayerSpec> layers,
+        Map<String, Code> layerCode,
+        List<Site> sites,
+        List<Schedule> schedules,
+        List<MappingSpec> mappings,
+        Map<String, String> outputs,
+        Map<String, String> parameters,
+        List<String> leftOut) {
+    public static final Release EMPTY =
+            new Release(
+                    List.of(), Map.of(), List.of(), Map.of(), List.of(), List.of(), List.of(),
+                    Map.of(), Map.of(), List.of());
+
+    /** A zip in the code store. */
+    public record Code(String archive, long bytes, long unpackedBytes) {
+        /** Stands for code that a dry run has not packed. */
+        static final Code UNKNOWN = new Code("0".repeat(64), 0, 0);
+
+        public static Code of(final Archive archive) {
+            return new Code(archive.digest(), archive.bytes(), archive.unpackedBytes());
+        }
+    }
+
+    public Release {
+        functions = List.copyOf(functions);
+        functionCode = Map.copyOf(functionCode);
+        layers = List.copyOf(layers);
+        layerCode = Map.copyOf(layerCode);
+        sites = List.copyOf(sites);
+        schedules = List.copyOf(schedules);
+        mappings = List.copyOf(mappings);
+        outputs = new TreeMap<>(outputs);
+        parameters = Map.copyOf(parameters);
+        leftOut = List.copyOf(leftOut);
+    }
+
+    public static Release of(
+            final Application application,
+            final Map<String, Code> functionCode,
+            final Map<String, Code> layerCode,
+            final Map<String, String> parameters) {
+        return new Release(
+                application.functions(),
+                functionCode,
+                application.layers(),
+                layerCode,
+                application.sites().stream()
+                        .filter(site -> !site.routes().isEmpty())
+                        .map(
+                                site ->
+                                        new Site(
+                                                site.name(),
+                                                application.name(),
+                                                site.hosts(),
+                                                site.stage(),
+                                                site.routes(),
+                                                site.api()))
+                        .toList(),
+                application.schedules(),
+                application.mappings(),
+                application.outputs(),
+                parameters,
+                application.omissions().stream()
+                        .filter(Omission::matters)
+                        .map(Omission::subject)
+                        .filter(subject -> !subject.startsWith("parameter "))
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    /** Returns the digests of all its zips. */
+    List<String> archives() {
+        return Stream.concat(functionCode.values().stream(), layerCode.values().stream())
+                .map(Code::archive)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the URLs of its sites and functions, by site name and by NAME or NAME:ALIAS. */
+    public Map<String, String> urls(final UnaryOperator<String> urlOfHost) {
+        final Map<String, String> urls = new LinkedHashMap<>();
+        sites.forEach(site -> urls.put("site " + site.name(), urlOfHost.apply(site.name())));
+        for (final FunctionSpec function : functions) {
+            for (final FunctionSpec.Url url : function.urls()) {
+                urls.put(
+                        "function " + qualified(function.name(), url.alias()),
+                        urlOfHost.apply(HostNames.labelOfFunction(function.name(), url.alias())));
+            }
+        }
+        return urls;
+    }
+
+    static String qualified(final String function, final String alias) {
+        return alias == null ? function : function + ':' + alias;
+    }
+}

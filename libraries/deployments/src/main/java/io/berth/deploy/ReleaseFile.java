@@ -1,0 +1,102 @@
+package io.berth.deploy;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.code.Manifest;
+import io.berth.errors.UserError;
+import io.berth.routes.Site;
+import io.berth.routes.SiteJson;
+import io.berth.templates.FunctionSpec;
+import io.berth.templates.LayerSpec;
+import io.berth.templates.MappingSpec;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** The stored form of a release: JSON, compressed so that thousands of routes fit in one file. */
+public final class ReleaseFile {
+    public static final ObjectMapper JSON =
+            new ObjectMapper()
+                    .setVisibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                    .addMixIn(FunctionSpec.class, WithoutFiles.class)
+                    .addMixIn(LayerSpec.class, WithoutFiles.class)
+                    .addMixIn(MappingSpec.class, WithoutFiles.class)
+                    .registerModule(
+                            new SimpleModule()
+                                    .addSerializer(Site.class, new SiteWriter())
+                                    .addDeserializer(Site.class, new SiteReader()));
+
+    private static final int MAX_JSON_BYTES = 16 << 20;
+
+    private ReleaseFile() {}
+
+    /** Leaves out what refers to the machine that deploys. */
+    @JsonIgnoreProperties({"position", "code"})
+    private interface WithoutFiles {}
+
+    private static final class SiteWriter extends JsonSerializer<Site> {
+        @Override
+        public void serialize(
+                final Site site, final JsonGenerator json, final SerializerProvider unused)
+                throws IOException {
+            json.writeTree(SiteJson.of(site));
+        }
+    }
+
+    private static final class SiteReader extends JsonDeserializer<Site> {
+        @Override
+        public Site deserialize(final JsonParser json, final DeserializationContext context)
+                throws IOException {
+            return SiteJson.parse(context.readValue(json, ObjectNode.class));
+        }
+    }
+
+    /** Returns whether both would be stored alike. */
+    public static boolean isSame(final Release one, final Release other) throws IOException {
+        return Arrays.equals(JSON.writeValueAsBytes(one), JSON.writeValueAsBytes(other));
+    }
+
+    public static byte[] bytesOf(final Release release) throws IOException {
+        final byte[] json = JSON.writeValueAsBytes(release);
+        final ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(file)) {
+            out.write(json);
+        }
+        if (json.length > MAX_JSON_BYTES || file.size() > Manifest.MAX_BYTES) {
+            throw new UserError(
+                    "the settings of an application may take %s MiB, and %s KiB when compressed: split it into several"
+                            .formatted(MAX_JSON_BYTES >> 20, Manifest.MAX_BYTES >> 10));
+        }
+        return file.toByteArray();
+    }
+
+    /** Returns nothing if the file is not a release, since an owner can store any bytes. */
+    public static Optional<Release> parse(final byte[] file) {
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(file))) {
+            return Optional.ofNullable(
+                    JSON.readValue(in.readNBytes(MAX_JSON_BYTES), Release.class));
+        } catch (final IOException ex) {
+            return Optional.empty();
+        }
+    }
+}

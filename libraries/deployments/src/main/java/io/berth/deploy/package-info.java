@@ -1,0 +1,2 @@
+/** Plans and carries out the deployment of an application, as changes to the catalog. */
+package io.berth.deploy;
