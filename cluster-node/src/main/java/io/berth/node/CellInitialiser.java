@@ -36,7 +36,7 @@ final class CellInitialiser implements AutoCloseable {
                         "berth-cell-init-" + configuration.nodeId(), JOIN_MS, this::run);
     }
 
-    static CellInitialiser startFor(final BerthNode.Context ctx) {
+    static CellInitialiser startFor(final PlacementContext ctx) {
         if (!ctx.initialiseCell()) {
             return null;
         }

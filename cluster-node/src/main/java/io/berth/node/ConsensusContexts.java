@@ -14,7 +14,7 @@ final class ConsensusContexts {
 
     private ConsensusContexts() {}
 
-    static ConsensusModule.Context of(final BerthNode.Context ctx) {
+    static ConsensusModule.Context of(final GroupContext ctx) {
         final NodeConfiguration configuration = ctx.configuration();
         final MemberEndpoints self = configuration.self();
         final FailoverTimings failover = configuration.failover();
@@ -61,7 +61,7 @@ final class ConsensusContexts {
      */
     private static String egressChannel(final NodeConfiguration configuration) {
         return "aeron:udp?interface=0.0.0.0/0|linger=500ms|mtu="
-                + BerthNode.MTU_LENGTH
+                + GroupContext.MTU_LENGTH
                 + "|term-length="
                 + configuration.egressTermLength();
     }

@@ -27,11 +27,15 @@ public interface GroupMember extends Monitored, AutoCloseable {
     /** Returns what fetches the state that snapshots keep outside the archive. */
     ExternalState externalState(Consumer<String> log);
 
+    default GroupContext newContext() {
+        return new GroupContext(configuration());
+    }
+
     /** Changes the context before the launch. */
-    void configure(BerthNode.Context context);
+    default void configure(final GroupContext context) {}
 
     /** Adds the group's routes, once the member runs. */
-    void serve(BerthNode node, ControlServer control);
+    void serve(GroupContext context, ControlServer control);
 
     /** Is called before the member's components are closed. */
     void stop();

@@ -23,7 +23,7 @@ final class InvokedArchive implements Agent, AutoCloseable {
     private final AgentInvoker invoker;
 
     private InvokedArchive(
-            final BerthNode.Context ctx, final AgentInvoker driver, final Archive archive) {
+            final GroupContext ctx, final AgentInvoker driver, final Archive archive) {
         arrival = ctx.waits().arrival();
         this.driver = driver;
         this.archive = archive;
@@ -31,7 +31,7 @@ final class InvokedArchive implements Agent, AutoCloseable {
     }
 
     /** Launches the archive. Its Aeron client also runs the driver while awaiting a response. */
-    static InvokedArchive launch(final BerthNode.Context ctx, final AgentInvoker driver) {
+    static InvokedArchive launch(final GroupContext ctx, final AgentInvoker driver) {
         final Aeron aeron = Aeron.connect(ctx.invokedAeronContext(driver).clientName("archive"));
         final Archive archive =
                 Archive.launch(

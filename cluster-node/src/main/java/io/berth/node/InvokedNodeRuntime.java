@@ -20,7 +20,7 @@ import org.agrona.concurrent.IdleStrategy;
 final class InvokedNodeRuntime implements NodeRuntime {
     private static final long STEP_TIMEOUT_S = 30;
 
-    private final BerthNode.Context ctx;
+    private final GroupContext ctx;
     private final CountDownLatch driverReady = new CountDownLatch(1);
     private final CountDownLatch consensusReady = new CountDownLatch(1);
     private final CountDownLatch consensusClosed = new CountDownLatch(1);
@@ -38,9 +38,8 @@ final class InvokedNodeRuntime implements NodeRuntime {
 
     // Owned by the thread that calls start and close.
     private ClusteredServiceContainer container;
-    private CellInitialiser initialiser;
 
-    InvokedNodeRuntime(final BerthNode.Context ctx) {
+    InvokedNodeRuntime(final GroupContext ctx) {
         this.ctx = ctx;
         thread = new Thread(this::run, "berth-node-" + ctx.configuration().nodeId());
         thread.setDaemon(true);
@@ -53,7 +52,6 @@ final class InvokedNodeRuntime implements NodeRuntime {
             await(driverReady, "media driver and archive");
             container = ClusteredServiceContainer.launch(ctx.containerContext());
             await(consensusReady, "consensus module");
-            initialiser = CellInitialiser.startFor(ctx);
         } catch (final Exception e) {
             close();
             LangUtil.rethrowUnchecked(e);
@@ -136,7 +134,6 @@ final class InvokedNodeRuntime implements NodeRuntime {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(initialiser);
         stopConsensus = true;
         ctx.waits().node().wake();
         final boolean inTime = awaitQuietly(consensusClosed, STEP_TIMEOUT_S * 1_000);

@@ -2,7 +2,7 @@ package io.berth.node;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.berth.node.repair.NodeRejoin;
+import io.aeron.cluster.RecordingLog;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ public final class Membership {
         if (recorded.isEmpty() && Files.exists(nodeDir.resolve(RECORD))) {
             log.accept("warning: " + nodeDir.resolve(RECORD) + " is damaged and is written again");
         }
-        if (recorded.isPresent() && NodeRejoin.hasData(nodeDir)) {
+        if (recorded.isPresent() && hasData(nodeDir)) {
             requireCount(configuration, recorded.get().size());
         }
     }
@@ -99,5 +99,12 @@ public final class Membership {
         final CRC32C crc = new CRC32C();
         crc.update(text.getBytes(ISO_8859_1));
         return Long.toHexString(crc.getValue());
+    }
+
+    /** Returns whether the node has an archive and at least one recorded leadership term. */
+    public static boolean hasData(final Path nodeDir) {
+        final Path terms = nodeDir.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+        return terms.toFile().length() > 0
+                && Files.exists(nodeDir.resolve("archive").resolve("archive.catalog"));
     }
 }

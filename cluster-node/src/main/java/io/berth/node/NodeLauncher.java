@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * Runs a node: reads the configuration, locks the directories, starts the node and waits for it to
@@ -24,12 +23,6 @@ public final class NodeLauncher {
 
     /** A component stopped unexpectedly, and the node should be restarted. */
     public static final int EXIT_UNEXPECTED = 1;
-
-    /** The command line or the configuration is wrong. */
-    public static final int EXIT_CONFIGURATION = 2;
-
-    /** The host is unsuitable: a directory or port is unavailable, or shared memory is short. */
-    public static final int EXIT_ENVIRONMENT = 3;
 
     private static final long CLOSE_TIMEOUT_MS = 15_000;
 
@@ -45,22 +38,6 @@ public final class NodeLauncher {
     private final AtomicBoolean stopRequested = new AtomicBoolean();
     private volatile Run run = new Run(null);
     private volatile String process;
-
-    public NodeLauncher(final PrintStream out, final PrintStream err) {
-        this(out, err, context -> {});
-    }
-
-    /** The customiser modifies the node's context before the launch, for fault injection. */
-    public NodeLauncher(
-            final PrintStream out,
-            final PrintStream err,
-            final Consumer<BerthNode.Context> customiser) {
-        this(
-                out,
-                err,
-                "berth node",
-                (file, log) -> new PlacementMember(NodeConfiguration.load(file, log), customiser));
-    }
 
     /** Runs a member of any Raft group. {@code name} begins its log lines. */
     public NodeLauncher(
@@ -179,18 +156,19 @@ public final class NodeLauncher {
             return EXIT_OK;
         }
         Membership.record(configuration);
-        final BerthNode.Context context =
-                new BerthNode.Context(configuration)
+        final GroupContext context =
+                member.newContext()
                         .driverDirectory(locks.driverDirectory())
                         .log(log)
                         .recovered()
                         .restartHook(run::repair)
                         .terminationHook(run.ended::countDown);
+
         member.configure(context);
-        final BerthNode node = BerthNode.launch(context);
+        final GroupHost node = GroupHost.launch(context);
         try {
-            context.integrity().serve(control);
-            member.serve(node, control);
+            context.integrity().serve(control::route, control::openRoute);
+            member.serve(context, control);
             log(out, "ready");
             out.flush();
             awaitEnd();

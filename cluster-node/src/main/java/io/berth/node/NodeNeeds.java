@@ -75,7 +75,7 @@ public record NodeNeeds(
 
     /** Returns the maximum frame length in bytes, excluding UDP and IP headers. */
     public int mtuLength() {
-        return BerthNode.MTU_LENGTH;
+        return GroupContext.MTU_LENGTH;
     }
 
     /** Describes the first endpoint that cannot be bound, or returns empty if all can. */

@@ -25,6 +25,7 @@ import io.berth.node.control.ProvisionedRoute;
 import io.berth.node.control.RecentCallsRoute;
 import io.berth.node.control.TenantRoute;
 import io.berth.node.repair.ExternalState;
+import io.berth.node.storage.CodeKeeper;
 import io.berth.repeat.AttemptQuery;
 import java.util.function.Consumer;
 
@@ -32,10 +33,10 @@ import java.util.function.Consumer;
 final class PlacementMember implements GroupMember {
     private final NodeConfiguration configuration;
     private final NodeMonitor monitor;
-    private final Consumer<BerthNode.Context> customiser;
+    private final Consumer<PlacementContext> customiser;
 
     PlacementMember(
-            final NodeConfiguration configuration, final Consumer<BerthNode.Context> customiser) {
+            final NodeConfiguration configuration, final Consumer<PlacementContext> customiser) {
         this.configuration = configuration;
         this.customiser = customiser;
         monitor = new NodeMonitor(configuration);
@@ -57,20 +58,22 @@ final class PlacementMember implements GroupMember {
     }
 
     @Override
-    public void configure(final BerthNode.Context context) {
+    public GroupContext newContext() {
+        final PlacementContext context = new PlacementContext(configuration);
         customiser.accept(context);
+        return context;
     }
 
     @Override
-    public void serve(final BerthNode node, final ControlServer control) {
-        final BerthNode.Context context = node.context();
+    public void serve(final GroupContext context, final ControlServer control) {
+        final CodeKeeper code = context.code().orElseThrow();
         final ServiceWindow window = context.window();
-        control.serveCode(node.codeKeeper());
+        control.serveCode(code);
         final CellLogsRoute logs = new CellLogsRoute(window);
         control.route(LogQuery.PATH, logs);
         control.route(LogScan.PATH, logs::serveScan);
         control.route(LogNote.PATH, new LogNoteRoute(window));
-        control.route(FunctionsRoute.PATH, new FunctionsRoute(window, node.codeKeeper().store()));
+        control.route(FunctionsRoute.PATH, new FunctionsRoute(window, code.store()));
         control.route(TenantRoute.PATH, new TenantRoute(configuration, window));
         control.route(RecentCalls.PATH, new RecentCallsRoute(window));
         control.route(NodeHealth.PATH, new HealthRoute(configuration, window));
@@ -82,7 +85,7 @@ final class PlacementMember implements GroupMember {
         control.route(ProvisionedMemory.PATH, new ProvisionedRoute(window));
         control.route(NodeAccess.LIST_PATH, context.access()::serveList);
         control.admitBy(context.access());
-        monitor.watch(context.integrity(), node.codeKeeper());
+        monitor.watch(context.integrity(), code);
         monitor.watch(window);
         control.watch(window);
     }

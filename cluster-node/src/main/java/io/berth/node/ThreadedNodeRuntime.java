@@ -14,14 +14,13 @@ import org.agrona.LangUtil;
 
 /** Runs each component on dedicated threads. */
 final class ThreadedNodeRuntime implements NodeRuntime {
-    private final BerthNode.Context ctx;
+    private final GroupContext ctx;
     private MediaDriver driver;
     private Archive archive;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
-    private CellInitialiser initialiser;
 
-    ThreadedNodeRuntime(final BerthNode.Context ctx) {
+    ThreadedNodeRuntime(final GroupContext ctx) {
         this.ctx = ctx;
     }
 
@@ -36,7 +35,6 @@ final class ThreadedNodeRuntime implements NodeRuntime {
             // This is early enough, because no election starts before the service has started.
             ctx.installHooks(consensusModule);
             container = ClusteredServiceContainer.launch(ctx.containerContext());
-            initialiser = CellInitialiser.startFor(ctx);
         } catch (final Exception e) {
             close();
             LangUtil.rethrowUnchecked(e);
@@ -53,7 +51,6 @@ final class ThreadedNodeRuntime implements NodeRuntime {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(initialiser);
         if (consensusModule != null) {
             CloseHelper.quietClose(consensusModule);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(END_OF_STREAM_MS));

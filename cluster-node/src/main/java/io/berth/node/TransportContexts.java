@@ -23,7 +23,7 @@ final class TransportContexts {
 
     private TransportContexts() {}
 
-    static MediaDriver.Context driver(final BerthNode.Context ctx) {
+    static MediaDriver.Context driver(final GroupContext ctx) {
         final NodeConfiguration configuration = ctx.configuration();
         final boolean dev = configuration.profile() == NodeProfile.DEV;
         final MemberSources sources = new MemberSources(configuration, ctx.access(), ctx.log());
@@ -39,8 +39,8 @@ final class TransportContexts {
                         // leader. Disable it if no names need resolving.
                         .asyncExecutorEnabled(!MemberEndpoints.areLiterals(configuration.members()))
                         .termBufferSparseFile(true)
-                        .mtuLength(BerthNode.MTU_LENGTH)
-                        .ipcMtuLength(BerthNode.MTU_LENGTH)
+                        .mtuLength(GroupContext.MTU_LENGTH)
+                        .ipcMtuLength(GroupContext.MTU_LENGTH)
                         .publicationTermBufferLength(configuration.profile().ipcTermLength)
                         .ipcTermBufferLength(configuration.profile().ipcTermLength)
                         .counterValuesBufferLength(COUNTERS_LENGTH)
@@ -68,7 +68,7 @@ final class TransportContexts {
         return driver;
     }
 
-    static Archive.Context archive(final BerthNode.Context ctx, final AgentInvoker driverInvoker) {
+    static Archive.Context archive(final GroupContext ctx, final AgentInvoker driverInvoker) {
         final NodeConfiguration configuration = ctx.configuration();
         final MemberEndpoints self = configuration.self();
         final boolean dev = configuration.profile() == NodeProfile.DEV;

@@ -27,15 +27,15 @@ class BerthNodeTest {
     private final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
     private final List<CountingHeart> hearts = new CopyOnWriteArrayList<>();
 
-    private BerthNode launch(final TestCell cell, final int node, final Runnable terminationHook) {
-        return BerthNode.launch(
-                new BerthNode.Context(cell.configuration(node))
+    private GroupHost launch(final TestCell cell, final int node, final Runnable terminationHook) {
+        return GroupHost.launch(
+                new PlacementContext(cell.configuration(node))
                         .heartFactory(CountingHeart.factory(hearts::add))
                         .log(log::add)
                         .terminationHook(terminationHook));
     }
 
-    private static Path clientDir(final BerthNode node) {
+    private static Path clientDir(final GroupHost node) {
         return node.context()
                 .configuration()
                 .aeronDir()
@@ -45,8 +45,8 @@ class BerthNodeTest {
 
     @Test
     void shouldGiveAllItsPartsTheOneClockThatNobodySets(@TempDir final Path dir) throws Exception {
-        final BerthNode.Context context =
-                new BerthNode.Context(new TestCell(dir, 1).configuration(0))
+        final GroupContext context =
+                new PlacementContext(new TestCell(dir, 1).configuration(0))
                         .heartFactory(CountingHeart.factory(hearts::add));
         context.conclude();
 
@@ -61,8 +61,8 @@ class BerthNodeTest {
     @Test
     void shouldRepeatSetupFramesOnlyIfThereAreFollowers(@TempDir final Path dir) throws Exception {
         for (final int members : List.of(1, 3)) {
-            final BerthNode.Context context =
-                    new BerthNode.Context(
+            final GroupContext context =
+                    new PlacementContext(
                             new TestCell(
                                             Files.createDirectory(dir.resolve("of-" + members)),
                                             members)
@@ -78,8 +78,8 @@ class BerthNodeTest {
     @Test
     void shouldWarnThatAnotherAuthenticatorTakesNoKeys(@TempDir final Path dir) throws Exception {
         final String property = "aeron.cluster.authenticator.supplier";
-        final BerthNode.Context context =
-                new BerthNode.Context(new TestCell(dir, 1).configuration(0)).log(log::add);
+        final GroupContext context =
+                new PlacementContext(new TestCell(dir, 1).configuration(0)).log(log::add);
         context.conclude();
         context.consensusContext();
         assertFalse(log.toString().contains(property), log::toString);
@@ -99,7 +99,7 @@ class BerthNodeTest {
         final TestCell cell = new TestCell(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
         final long entriesBefore;
-        try (BerthNode node = launch(cell, 0, () -> {});
+        try (GroupHost node = launch(cell, 0, () -> {});
                 TestClient client = new TestClient(cell, clientDir(node))) {
             client.sendHello();
             client.awaitAnswer(ClientWelcomeDecoder.TEMPLATE_ID, 0);
@@ -137,7 +137,7 @@ class BerthNodeTest {
                 Files.exists(dir.resolve("node-0/cluster/cluster-mark.lnk")),
                 "by which a restore knows that the node has run");
 
-        try (BerthNode node = launch(cell, 0, () -> {});
+        try (GroupHost node = launch(cell, 0, () -> {});
                 TestClient client = new TestClient(cell, clientDir(node))) {
             client.queryStatusUntilAnswered();
             assertTrue(client.initialised);
@@ -154,7 +154,7 @@ class BerthNodeTest {
     void shouldEndTheNodeWhenItsSnapshotIsRefused(@TempDir final Path dir) throws Exception {
         final TestCell cell = new TestCell(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
-        try (BerthNode node = launch(cell, 0, () -> {});
+        try (GroupHost node = launch(cell, 0, () -> {});
                 TestClient client = new TestClient(cell, clientDir(node))) {
             assertTrue(NodeOperations.requestSnapshot(aeronDir));
             TestCell.await(
@@ -165,9 +165,9 @@ class BerthNodeTest {
         }
         final CountDownLatch terminated = new CountDownLatch(1);
         // The real state machine does not know the records that the counting one wrote.
-        try (BerthNode node =
-                BerthNode.launch(
-                        new BerthNode.Context(cell.configuration(0))
+        try (GroupHost node =
+                GroupHost.launch(
+                        new PlacementContext(cell.configuration(0))
                                 .log(log::add)
                                 .terminationHook(terminated::countDown))) {
             assertTrue(terminated.await(10, TimeUnit.SECONDS), log.toString());
@@ -189,7 +189,7 @@ class BerthNodeTest {
     void shouldEndTheNodeWhenAnEntryFailsHalfApplied(@TempDir final Path dir) throws Exception {
         final TestCell cell = new TestCell(dir, 1);
         final CountDownLatch terminated = new CountDownLatch(1);
-        try (BerthNode node = launch(cell, 0, terminated::countDown);
+        try (GroupHost node = launch(cell, 0, terminated::countDown);
                 TestClient client = new TestClient(cell, clientDir(node))) {
             client.sendHello();
             client.awaitAnswer(ClientWelcomeDecoder.TEMPLATE_ID, 0);
@@ -209,7 +209,7 @@ class BerthNodeTest {
     void shouldElectANewLeaderWithinHalfASecondOfAGracefulClose(@TempDir final Path dir)
             throws Exception {
         final TestCell cell = new TestCell(dir, 3);
-        final BerthNode[] nodes = new BerthNode[3];
+        final GroupHost[] nodes = new GroupHost[3];
         TestClient client = null;
         try {
             for (int i = 0; i < 3; i++) {
@@ -219,7 +219,7 @@ class BerthNodeTest {
             client.queryStatusUntilAnswered();
             final long firstTerm = client.term;
             final int leader = leaderOf(nodes);
-            final BerthNode closing = nodes[leader];
+            final GroupHost closing = nodes[leader];
             nodes[leader] = null;
             final Thread closer = new Thread(closing::close);
             final long startNs = System.nanoTime();
@@ -236,7 +236,7 @@ class BerthNodeTest {
             if (client != null) {
                 client.close();
             }
-            for (final BerthNode node : nodes) {
+            for (final GroupHost node : nodes) {
                 if (node != null) {
                     node.close();
                 }
@@ -245,7 +245,7 @@ class BerthNodeTest {
         assertTrue(log.stream().noneMatch(line -> line.contains("stops")), log.toString());
     }
 
-    private static int leaderOf(final BerthNode[] nodes) {
+    private static int leaderOf(final GroupHost[] nodes) {
         for (int i = 0; i < nodes.length; i++) {
             if (nodes[i] != null
                     && NodeOperations.readStatus(nodes[i].context().configuration().aeronDir())

@@ -20,14 +20,14 @@ class InvokedArchiveTest {
     private static final int TURNS = 10;
 
     @TempDir Path dir;
-    private BerthNode.Context context;
+    private GroupContext context;
     private MediaDriver driver;
     private CountingInvoker driverInvoker;
     private InvokedArchive archive;
 
     @BeforeEach
     void launch() throws Exception {
-        context = new BerthNode.Context(new TestCell(dir, 1).configuration(0));
+        context = new PlacementContext(new TestCell(dir, 1).configuration(0));
         context.conclude();
         driver = MediaDriver.launch(context.driverContext().dirDeleteOnShutdown(true));
         context.makeDirectories();

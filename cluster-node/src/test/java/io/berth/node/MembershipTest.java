@@ -75,7 +75,7 @@ class MembershipTest {
         final NodeStartException refusal =
                 assertThrows(
                         NodeStartException.class, () -> Membership.check(configuration, log::add));
-        assertEquals(NodeLauncher.EXIT_CONFIGURATION, refusal.exitCode());
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, refusal.exitCode());
         assertTrue(refusal.getMessage().contains(words), refusal::getMessage);
     }
 }

@@ -31,7 +31,7 @@ class NodeAllocationTest {
     void shouldAllocateNextToNothingWhileItIdles(@TempDir final Path dir) throws Exception {
         final TestCell cell = new TestCell(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
-        try (BerthNode node = BerthNode.launch(new BerthNode.Context(cell.configuration(0)))) {
+        try (GroupHost node = GroupHost.launch(new PlacementContext(cell.configuration(0)))) {
             TestCell.await(
                     20,
                     () -> "a leader that has set up its cell",

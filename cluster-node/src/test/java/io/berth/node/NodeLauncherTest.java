@@ -34,7 +34,7 @@ class NodeLauncherTest {
 
     private int run(final String... args) {
         final PrintStream stream = new PrintStream(err, true, StandardCharsets.UTF_8);
-        return new NodeLauncher(stream, stream).run(args);
+        return BerthNode.launcher(stream, stream, context -> {}).run(args);
     }
 
     private int runConfigured() throws Exception {
@@ -55,31 +55,31 @@ class NodeLauncherTest {
 
     @Test
     void shouldSayThatThePathOfTheConfigurationIsMissing() {
-        assertEquals(NodeLauncher.EXIT_CONFIGURATION, run());
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, run());
         assertOneLine("expected one argument");
     }
 
     @Test
     void shouldSayThatTheConfigurationDoesNotExist() {
-        assertEquals(NodeLauncher.EXIT_CONFIGURATION, run(dir.resolve("nothing").toString()));
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, run(dir.resolve("nothing").toString()));
         assertOneLine("does not exist");
     }
 
     @Test
     void shouldSayThatTheConfigurationCannotBeRead() throws Exception {
-        assertEquals(NodeLauncher.EXIT_CONFIGURATION, run(dir.toString()));
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, run(dir.toString()));
         assertOneLine("can't be read");
         err.reset();
         final Path binary =
                 Files.write(dir.resolve("binary"), new byte[] {(byte) 0xFF, (byte) 0xFE, 0x5C});
-        assertEquals(NodeLauncher.EXIT_CONFIGURATION, run(binary.toString()));
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, run(binary.toString()));
         assertOneLine("is not a properties file");
     }
 
     @Test
     void shouldSayWhichKeyIsWrong() throws Exception {
         properties.setProperty("berth.sessions.max", "many");
-        assertEquals(NodeLauncher.EXIT_CONFIGURATION, runConfigured());
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, runConfigured());
         assertOneLine(
                 "berth.sessions.max=many is not allowed: expected a whole number from 1 to 1000");
     }
@@ -89,7 +89,7 @@ class NodeLauncherTest {
         final String consensus = MemberEndpoints.parse(cell.members).get(0).consensus();
         try (DatagramChannel taken = DatagramChannel.open()) {
             taken.bind(new InetSocketAddress(TestCell.HOST, MemberEndpoints.port(consensus)));
-            assertEquals(NodeLauncher.EXIT_ENVIRONMENT, runConfigured());
+            assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         }
         assertOneLine("the consensus endpoint " + consensus + " of node 0 is in use");
     }
@@ -98,14 +98,14 @@ class NodeLauncherTest {
     void shouldSayThatAnAddressIsNotOfThisMachine() throws Exception {
         properties.setProperty(
                 "berth.cluster.members", cell.members.replace(TestCell.HOST, "192.0.2.1"));
-        assertEquals(NodeLauncher.EXIT_ENVIRONMENT, runConfigured());
+        assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         assertOneLine("is not an address of this machine");
     }
 
     @Test
     void shouldSayThatSharedMemoryIsShort() throws Exception {
         properties.setProperty("berth.shm.min", "512g");
-        assertEquals(NodeLauncher.EXIT_ENVIRONMENT, runConfigured());
+        assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         assertOneLine("MiB free and the node needs 524288 MiB");
     }
 
@@ -113,7 +113,7 @@ class NodeLauncherTest {
     void shouldSayThatTheDirectoryCannotBeMade() throws Exception {
         final Path file = Files.createFile(dir.resolve("file"));
         properties.setProperty("berth.node.dir", file.resolve("node").toString());
-        assertEquals(NodeLauncher.EXIT_ENVIRONMENT, runConfigured());
+        assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         assertOneLine("berth.node.dir=");
     }
 
@@ -121,7 +121,7 @@ class NodeLauncherTest {
     void shouldSayThatTheDirectoryIsNotWritable() throws Exception {
         // Nobody makes a file there, not even root.
         properties.setProperty("berth.node.dir", "/proc");
-        assertEquals(NodeLauncher.EXIT_ENVIRONMENT, runConfigured());
+        assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         assertOneLine("is not writable");
     }
 
@@ -132,7 +132,7 @@ class NodeLauncherTest {
         final Path aeronDir = cell.configuration(0).aeronDir();
         try (NodeProcess first = new NodeProcess(cell, file)) {
             first.awaitReady();
-            assertEquals(NodeLauncher.EXIT_ENVIRONMENT, run(file.toString()));
+            assertEquals(NodeStartException.EXIT_ENVIRONMENT, run(file.toString()));
             assertOneLine(
                     "berth.node.dir="
                             + cell.configuration(0).nodeDir()
@@ -141,7 +141,8 @@ class NodeLauncherTest {
             final Properties sameDriver = cell.properties(0);
             sameDriver.setProperty("berth.node.dir", dir.resolve("elsewhere").toString());
             sameDriver.setProperty("berth.aeron.dir", aeronDir.toString());
-            assertEquals(NodeLauncher.EXIT_ENVIRONMENT, run(cell.write(sameDriver).toString()));
+            assertEquals(
+                    NodeStartException.EXIT_ENVIRONMENT, run(cell.write(sameDriver).toString()));
             assertOneLine("berth.aeron.dir=" + aeronDir + " is in use by another node");
             first.kill();
         }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeWithStateMachineTest {
     private final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
 
-    private BerthNode launch(final TestCell cell, final int node) {
-        return BerthNode.launch(new BerthNode.Context(cell.configuration(node)).log(log::add));
+    private GroupHost launch(final TestCell cell, final int node) {
+        return GroupHost.launch(new PlacementContext(cell.configuration(node)).log(log::add));
     }
 
     private static NodeStatus status(final TestCell cell, final int node) {
@@ -28,7 +28,7 @@ class NodeWithStateMachineTest {
     void shouldDecideTheSameOnAllNodesAndAfterARestartFromASnapshot(@TempDir final Path dir)
             throws Exception {
         final TestCell cell = new TestCell(dir, 3);
-        final BerthNode[] nodes = new BerthNode[3];
+        final GroupHost[] nodes = new GroupHost[3];
         for (int i = 0; i < 3; i++) {
             nodes[i] = launch(cell, i);
         }
@@ -68,7 +68,7 @@ class NodeWithStateMachineTest {
             client.queryStatusUntilAnswered();
             awaitEqualDigests(cell, client);
         } finally {
-            for (final BerthNode node : nodes) {
+            for (final GroupHost node : nodes) {
                 node.close();
             }
         }

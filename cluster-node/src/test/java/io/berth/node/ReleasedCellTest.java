@@ -40,7 +40,7 @@ class ReleasedCellTest {
 
         for (int level = releasedLevel; level <= FeatureLevel.NEWEST; level++) {
             log.clear();
-            try (BerthNode node = launch(cell);
+            try (GroupHost node = launch(cell);
                     TestClient client = new TestClient(cell, dir.resolve("client"))) {
                 assertWelcomedAt(level, client);
                 takeSnapshot(cell, client);
@@ -58,7 +58,7 @@ class ReleasedCellTest {
 
         // The last snapshot holds the level, so this start does not raise it again.
         log.clear();
-        try (BerthNode node = launch(cell);
+        try (GroupHost node = launch(cell);
                 TestClient client = new TestClient(cell, dir.resolve("client"))) {
             assertWelcomedAt(FeatureLevel.NEWEST, client);
         }
@@ -92,8 +92,8 @@ class ReleasedCellTest {
         return log.stream().filter(line -> line.matches("feature level \\d+ is in force")).toList();
     }
 
-    private BerthNode launch(final TestCell cell) {
-        return BerthNode.launch(new BerthNode.Context(cell.configuration(0)).log(log::add));
+    private GroupHost launch(final TestCell cell) {
+        return GroupHost.launch(new PlacementContext(cell.configuration(0)).log(log::add));
     }
 
     private static void unpack(final String resource, final Path directory) throws IOException {

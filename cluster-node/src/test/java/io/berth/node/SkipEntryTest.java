@@ -32,7 +32,7 @@ class SkipEntryTest {
     private final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    private BerthNode launch(
+    private GroupHost launch(
             final TestCell cell,
             final FailingHeart heart,
             final String skips,
@@ -41,8 +41,8 @@ class SkipEntryTest {
         if (skips != null) {
             properties.setProperty("berth.skip.entry", skips);
         }
-        return BerthNode.launch(
-                new BerthNode.Context(
+        return GroupHost.launch(
+                new PlacementContext(
                                 NodeConfiguration.read(
                                         new ProcessProperties(
                                                 properties, Map.of(), new Properties())))
@@ -67,7 +67,7 @@ class SkipEntryTest {
         if (command.equals("newTerm")) {
             heart.arm();
         }
-        try (BerthNode node = launch(cell, heart, null, stopped::countDown)) {
+        try (GroupHost node = launch(cell, heart, null, stopped::countDown)) {
             if (!command.equals("newTerm")) {
                 try (TestClient client = new TestClient(cell, cell.dir.resolve("client"))) {
                     client.awaitInitialised();
@@ -99,14 +99,14 @@ class SkipEntryTest {
                 log.toString());
 
         final CountDownLatch stoppedAgain = new CountDownLatch(1);
-        try (BerthNode node = launch(cell, heart, null, stoppedAgain::countDown)) {
+        try (GroupHost node = launch(cell, heart, null, stoppedAgain::countDown)) {
             assertTrue(stoppedAgain.await(STOP_LIMIT_S, TimeUnit.SECONDS), log.toString());
         }
         assertEquals(failed.position(), failedEntry(cell).position());
         assertEquals(failed.digestBefore(), failedEntry(cell).digestBefore());
 
         log.clear();
-        try (BerthNode node = launch(cell, heart, failed.skip().toString(), () -> {});
+        try (GroupHost node = launch(cell, heart, failed.skip().toString(), () -> {});
                 TestClient client = new TestClient(cell, dir.resolve("client"))) {
             client.queryStatusUntilAnswered();
             assertEquals(
@@ -127,7 +127,7 @@ class SkipEntryTest {
                 log.toString());
 
         log.clear();
-        try (BerthNode node = launch(cell, heart, failed.skip().toString(), () -> {});
+        try (GroupHost node = launch(cell, heart, failed.skip().toString(), () -> {});
                 TestClient client = new TestClient(cell, dir.resolve("client"))) {
             client.queryStatusUntilAnswered();
             assertEquals(0, counter(aeronDir, ServiceCounters.Kind.SKIPPED_ENTRIES));
@@ -158,7 +158,7 @@ class SkipEntryTest {
         final EntrySkip wrong = EntrySkip.at(failed.position(), failed.digestBefore() + 1);
         log.clear();
         final CountDownLatch stoppedAgain = new CountDownLatch(1);
-        try (BerthNode node = launch(cell, heart, wrong.toString(), stoppedAgain::countDown)) {
+        try (GroupHost node = launch(cell, heart, wrong.toString(), stoppedAgain::countDown)) {
             assertTrue(stoppedAgain.await(STOP_LIMIT_S, TimeUnit.SECONDS), log.toString());
         }
         assertTrue(

@@ -4,7 +4,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.berth.cluster.AccessView;
 import io.berth.cluster.ServiceCounters;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeOperations;
 import io.berth.wire.AccessList;
 import io.berth.wire.KeyOrder;
@@ -21,19 +21,19 @@ public final class AccessKeeper implements AutoCloseable {
     private static final long POLL_MS = 500;
     private static final long JOIN_MS = 5_000;
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final NodeAccess access;
     private final BackgroundThread thread =
             new BackgroundThread("berth-access", JOIN_MS, this::run);
     private AccessList kept;
     private boolean hasComplained;
 
-    private AccessKeeper(final BerthNode.Context ctx) {
+    private AccessKeeper(final MemberContext ctx) {
         this.ctx = ctx;
         access = ctx.access();
     }
 
-    public static AccessKeeper startFor(final BerthNode.Context ctx) {
+    public static AccessKeeper startFor(final MemberContext ctx) {
         final AccessKeeper keeper = new AccessKeeper(ctx);
         keeper.thread.start();
         return keeper;

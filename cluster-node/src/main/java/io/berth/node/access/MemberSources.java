@@ -4,9 +4,9 @@ import io.aeron.CommonContext;
 import io.aeron.driver.media.UdpChannel;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.node.MemberEndpoints;
+import io.berth.node.Membership;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeLocks;
-import io.berth.node.repair.NodeRejoin;
 import io.berth.transport.SourceFilter;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,7 +74,7 @@ public final class MemberSources implements SourceFilter {
         final boolean wasEmpty =
                 Files.exists(nodeDir.resolve(CHECKED))
                         || !Files.exists(nodeDir.resolve(UNCHECKED))
-                                && !NodeRejoin.hasData(nodeDir);
+                                && !Membership.hasData(nodeDir);
         final Path mark = nodeDir.resolve(wasEmpty ? CHECKED : UNCHECKED);
         try {
             if (!Files.isDirectory(nodeDir)) {

@@ -1,7 +1,7 @@
 package io.berth.node.aeron;
 
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStatus;
 import io.berth.transport.ClockWatch;
@@ -17,11 +17,11 @@ public final class ElectionWatchdog implements AutoCloseable {
     private static final long INTERVAL_MS = 500;
     private static final long JOIN_MS = 5_000;
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final ElectionWatch watch;
     private final BackgroundThread thread;
 
-    private ElectionWatchdog(final BerthNode.Context ctx) {
+    private ElectionWatchdog(final MemberContext ctx) {
         this.ctx = ctx;
         watch = new ElectionWatch(ctx.configuration().electionLimitNs());
         thread =
@@ -29,7 +29,7 @@ public final class ElectionWatchdog implements AutoCloseable {
                         "berth-election-watch-" + ctx.configuration().nodeId(), JOIN_MS, this::run);
     }
 
-    public static ElectionWatchdog startFor(final BerthNode.Context ctx) {
+    public static ElectionWatchdog startFor(final MemberContext ctx) {
         final ElectionWatchdog watchdog = new ElectionWatchdog(ctx);
         watchdog.thread.start();
         return watchdog;

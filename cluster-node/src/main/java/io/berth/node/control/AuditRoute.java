@@ -6,7 +6,7 @@ import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeOperations;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.Grant;
@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 
 /** Serves the audit log. Only the leader does, because a follower may lack the newest changes. */
 public final class AuditRoute implements ControlRoute {
-    private final BerthNode.Context node;
+    private final MemberContext node;
 
-    public AuditRoute(final BerthNode.Context node) {
+    public AuditRoute(final MemberContext node) {
         this.node = node;
     }
 

@@ -5,8 +5,8 @@ import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.control.ControlRequest;
+import io.berth.control.ControlRoute;
 import io.berth.node.NodeConfiguration;
-import io.berth.node.control.ControlServer;
 import io.berth.node.disk.DamageException;
 import io.berth.node.storage.Checkpoint;
 import io.berth.node.storage.Checkpoints;
@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -59,8 +60,8 @@ public final class CheckpointFetch implements ExternalState {
     }
 
     /** Lets the other members fetch the checkpoints in this directory. */
-    public static void serve(final Path nodeDir, final ControlServer control) {
-        control.route(PATH, request -> send(nodeDir, request));
+    public static void serve(final Path nodeDir, final BiConsumer<String, ControlRoute> routes) {
+        routes.accept(PATH, request -> send(nodeDir, request));
     }
 
     private static void send(final Path nodeDir, final ControlRequest request) throws IOException {

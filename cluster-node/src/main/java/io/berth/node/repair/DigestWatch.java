@@ -5,7 +5,7 @@ import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.ControlRequest;
 import io.berth.control.Fields;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeOperations;
 import io.berth.node.access.NodeAccess;
 import java.io.IOException;
@@ -27,13 +27,13 @@ final class DigestWatch implements AutoCloseable {
     private static final int RESPONSE_MS = 2_000;
     private static final String PREFIX = "digest.";
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final NodeRepair repair;
     private final List<ControlChannel> others;
     private final int majority;
     private final BackgroundThread thread = new BackgroundThread("berth-digests", 0, this::run);
 
-    DigestWatch(final BerthNode.Context ctx, final NodeRepair repair) {
+    DigestWatch(final MemberContext ctx, final NodeRepair repair) {
         this.ctx = ctx;
         this.repair = repair;
         final NodeAccess access = ctx.access();

@@ -3,7 +3,7 @@ package io.berth.node.repair;
 import io.aeron.cluster.client.AeronCluster;
 import io.berth.cluster.ServiceCounters;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeOperations;
 import io.berth.node.access.NodeAccess;
 import io.berth.node.access.NodeSession;
@@ -33,12 +33,12 @@ final class EpochRaiser implements AutoCloseable {
     /** A worker needs 2 s to interrupt a run, and clocks may differ by 1 s. */
     private static final long MARGIN_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final File crashed;
     private final BackgroundThread thread =
             new BackgroundThread("berth-epoch", RETRY_MS, this::run);
 
-    EpochRaiser(final BerthNode.Context ctx) {
+    EpochRaiser(final MemberContext ctx) {
         this.ctx = ctx;
         crashed = ctx.configuration().nodeDir().resolve(CRASHED).toFile();
     }

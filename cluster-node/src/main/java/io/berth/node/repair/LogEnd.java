@@ -2,6 +2,7 @@ package io.berth.node.repair;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import io.berth.node.Membership;
 import io.berth.node.disk.ArchiveCatalog;
 import io.berth.node.disk.Recovery;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public record LogEnd(long term, long position) implements Comparable<LogEnd> {
         if (NodeRepair.reason(nodeDir) != null) {
             throw new IOException(NodeRepair.reason(nodeDir));
         }
-        if (!NodeRejoin.hasData(nodeDir)) {
+        if (!Membership.hasData(nodeDir)) {
             return NONE;
         }
         Recovery.verify(nodeDir);

@@ -4,7 +4,7 @@ import io.berth.cluster.Durability;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,7 +63,7 @@ public final class MajoritySync implements AutoCloseable {
         followers.forEach(follower -> follower.thread.start());
     }
 
-    static MajoritySync start(final BerthNode.Context ctx, final LongSupplier ownSynced) {
+    static MajoritySync start(final MemberContext ctx, final LongSupplier ownSynced) {
         final List<Peer> peers = new ArrayList<>();
         for (final ControlChannel channel : ctx.configuration().otherNodes(() -> null)) {
             peers.add(

@@ -1,19 +1,20 @@
 package io.berth.node.repair;
 
 import io.berth.code.CodeStore;
+import io.berth.control.ControlRoute;
 import io.berth.control.Fields;
-import io.berth.node.BerthNode;
-import io.berth.node.control.ControlServer;
+import io.berth.node.MemberContext;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.LogSync;
 import io.berth.storage.DiskFaults;
 import java.io.IOException;
+import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 /** The components that keep a running node's data durable and detect damage to it. */
 public final class NodeIntegrity implements AutoCloseable {
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final LogSync sync;
     private final NodeRepair repair;
     private final SyncKeeper syncKeeper;
@@ -23,7 +24,7 @@ public final class NodeIntegrity implements AutoCloseable {
     private MajoritySync majority;
 
     /** Must be created after recovery and before the node starts. */
-    public NodeIntegrity(final BerthNode.Context ctx) throws IOException {
+    public NodeIntegrity(final MemberContext ctx) throws IOException {
         this.ctx = ctx;
         sync = LogSync.open(ctx.configuration().nodeDir());
         repair = new NodeRepair(ctx);
@@ -55,9 +56,12 @@ public final class NodeIntegrity implements AutoCloseable {
         repair.request(reason);
     }
 
-    public void serve(final ControlServer control) {
-        control.route(DigestWatch.PATH, digests::serve);
-        control.openRoute(
+    /** Adds one route that needs a key, and one that does not. */
+    public void serve(
+            final BiConsumer<String, ControlRoute> keyed,
+            final BiConsumer<String, ControlRoute> open) {
+        keyed.accept(DigestWatch.PATH, digests::serve);
+        open.accept(
                 MajoritySync.PATH,
                 request ->
                         request.answer(

@@ -10,8 +10,9 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupContext;
 import io.berth.node.MemberEndpoints;
+import io.berth.node.Membership;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
 import io.berth.node.disk.Recovery;
@@ -62,7 +63,7 @@ public final class NodeRejoin implements AutoCloseable {
     private final NodeConfiguration configuration;
     private final Consumer<String> log;
     private final BooleanSupplier isStopped;
-    private final BerthNode.Context ctx;
+    private final GroupContext ctx;
     private final boolean wasEmpty;
     private final boolean isDamaged;
     private final MediaDriver driver;
@@ -82,7 +83,7 @@ public final class NodeRejoin implements AutoCloseable {
         this.isStopped = isStopped;
         wasEmpty = !hasSegments(configuration.nodeDir().resolve("archive"));
         isDamaged = NodeRepair.reason(configuration.nodeDir()) != null;
-        ctx = new BerthNode.Context(configuration);
+        ctx = new GroupContext(configuration);
         ctx.conclude();
         idle =
                 ctx.setupRepeater()
@@ -150,7 +151,7 @@ public final class NodeRejoin implements AutoCloseable {
                 NodeRepair.setAside(nodeDir);
             } else if (configuration.members().size() == 1) {
                 return;
-            } else if (hasData(nodeDir)) {
+            } else if (Membership.hasData(nodeDir)) {
                 if (!isOutdated(configuration, log, isStopped)) {
                     return;
                 }
@@ -160,7 +161,7 @@ public final class NodeRejoin implements AutoCloseable {
             try (NodeRejoin rejoin = new NodeRejoin(configuration, log, isStopped)) {
                 rejoin.run(external);
             }
-            if (hasData(nodeDir)) {
+            if (Membership.hasData(nodeDir)) {
                 for (final long position :
                         NodeLog.snapshots(nodeDir.resolve("cluster")).stream().limit(1).toList()) {
                     external.complete(position);
@@ -225,13 +226,6 @@ public final class NodeRejoin implements AutoCloseable {
         for (final String part : NodeRepair.partsIn(nodeDir)) {
             Files.move(nodeDir.resolve(part), outdated.resolve(part));
         }
-    }
-
-    /** Returns whether the node has an archive and at least one recorded leadership term. */
-    public static boolean hasData(final Path nodeDir) {
-        final Path terms = recordingLog(nodeDir.resolve("cluster"));
-        return terms.toFile().length() > 0
-                && Files.exists(nodeDir.resolve("archive").resolve("archive.catalog"));
     }
 
     private static boolean hasSegments(final Path archiveDir) {

@@ -2,7 +2,7 @@ package io.berth.node.repair;
 
 import io.berth.cluster.NodeStorage;
 import io.berth.code.FileTrees;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeStartException;
 import io.berth.node.disk.DamageException;
@@ -42,7 +42,7 @@ public final class NodeRepair {
     private final Runnable restart;
     private final NodeStorage storage;
 
-    NodeRepair(final BerthNode.Context ctx) {
+    NodeRepair(final MemberContext ctx) {
         configuration = ctx.configuration();
         log = ctx.log();
         restart = ctx.restartHook();

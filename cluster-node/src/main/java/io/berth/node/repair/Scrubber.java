@@ -3,7 +3,7 @@ package io.berth.node.repair;
 import io.berth.code.CodeStore;
 import io.berth.code.FileTrees;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Scrub;
 import io.berth.node.storage.Checkpoints;
@@ -23,7 +23,7 @@ final class Scrubber implements AutoCloseable {
     /** The delay of the first pass, which covers the data that the start-up check skips. */
     private static final long FIRST_PASS_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final NodeRepair repair;
     private final BooleanSupplier canSpareThisNode;
     private final BackgroundThread thread = new BackgroundThread("berth-scrub", LOOK_MS, this::run);
@@ -33,7 +33,7 @@ final class Scrubber implements AutoCloseable {
     private volatile String reported;
 
     Scrubber(
-            final BerthNode.Context ctx,
+            final MemberContext ctx,
             final NodeRepair repair,
             final BooleanSupplier canSpareThisNode) {
         this.ctx = ctx;

@@ -2,7 +2,7 @@ package io.berth.node.repair;
 
 import io.berth.cluster.Durability;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeOperations;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.LogSync;
@@ -21,7 +21,7 @@ final class SyncKeeper implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long JOIN_MS = 5_000;
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final Durability durability;
     private final LogSync sync;
     private final Scrubber scrubber;
@@ -34,7 +34,7 @@ final class SyncKeeper implements AutoCloseable {
     private long syncedAtNs = System.nanoTime();
     private boolean hasComplained;
 
-    SyncKeeper(final BerthNode.Context ctx, final LogSync sync, final Scrubber scrubber) {
+    SyncKeeper(final MemberContext ctx, final LogSync sync, final Scrubber scrubber) {
         this.ctx = ctx;
         this.sync = sync;
         this.scrubber = scrubber;

@@ -4,7 +4,7 @@ import io.aeron.cluster.service.Cluster;
 import io.berth.cluster.Failures;
 import io.berth.cluster.NodeStorage;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeLocks;
 import io.berth.node.NodeOperations;
@@ -45,7 +45,7 @@ public final class BackupKeeper implements AutoCloseable {
     private long copyFromS;
     private long failures;
 
-    private BackupKeeper(final BerthNode.Context ctx, final Runnable beforeBackup) {
+    private BackupKeeper(final MemberContext ctx, final Runnable beforeBackup) {
         this.beforeBackup = beforeBackup;
         configuration = ctx.configuration();
         settings = configuration.backup();
@@ -55,7 +55,7 @@ public final class BackupKeeper implements AutoCloseable {
     }
 
     /** Starts the keeper, or returns null if automatic backups are disabled. */
-    public static BackupKeeper startFor(final BerthNode.Context ctx, final Runnable beforeBackup) {
+    public static BackupKeeper startFor(final MemberContext ctx, final Runnable beforeBackup) {
         if (!ctx.keepsStorage() || ctx.configuration().backup().intervalS() == 0) {
             return null;
         }

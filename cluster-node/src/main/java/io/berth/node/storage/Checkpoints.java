@@ -2,7 +2,6 @@ package io.berth.node.storage;
 
 import io.berth.code.FileTrees;
 import io.berth.node.disk.Scrub;
-import io.berth.node.repair.LogEnd;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -74,9 +73,8 @@ public final class Checkpoints {
     }
 
     /** Records that a stopped member's data is about to be replaced with a backup. */
-    public static void markRestored(final Path nodeDir, final Path backup) throws IOException {
-        DurableFiles.write(
-                nodeDir.resolve(RESTORED), List.of(Long.toString(LogEnd.of(backup).position())));
+    public static void markRestored(final Path nodeDir, final long logEnd) throws IOException {
+        DurableFiles.write(nodeDir.resolve(RESTORED), List.of(Long.toString(logEnd)));
     }
 
     /** Returns where the log of the backup that was last restored ends, or 0 if there was none. */

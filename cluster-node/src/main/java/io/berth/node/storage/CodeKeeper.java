@@ -6,7 +6,7 @@ import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.Sha256;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStatus;
@@ -31,7 +31,7 @@ public final class CodeKeeper implements AutoCloseable {
     private static final long APPLY_POLL_MS = 20;
     private static final long JOIN_MS = 1_000;
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final CodeStore store;
     private final CodeClient others;
     private final BackgroundThread thread = new BackgroundThread("berth-code", JOIN_MS, this::run);
@@ -42,7 +42,7 @@ public final class CodeKeeper implements AutoCloseable {
 
     private record Roots(Set<CodeKey> ofFunctions, Set<CodeKey> ofTenants) {}
 
-    public CodeKeeper(final BerthNode.Context ctx) {
+    public CodeKeeper(final MemberContext ctx) {
         this.ctx = ctx;
         final NodeConfiguration configuration = ctx.configuration();
         final NodeAccess access = ctx.access();

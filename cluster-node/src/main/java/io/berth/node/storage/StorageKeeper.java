@@ -4,7 +4,7 @@ import io.aeron.exceptions.AeronException;
 import io.berth.cluster.Failures;
 import io.berth.cluster.NodeStorage.Level;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.BerthNode;
+import io.berth.node.MemberContext;
 import io.berth.node.MemberEndpoints;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
@@ -24,7 +24,7 @@ public final class StorageKeeper implements AutoCloseable {
     /** The delay before retrying a snapshot request or a refused purge. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final BerthNode.Context ctx;
+    private final MemberContext ctx;
     private final Path nodeDir;
     private final Path clusterDir;
     private final StorageRules rules;
@@ -44,7 +44,7 @@ public final class StorageKeeper implements AutoCloseable {
     private long purgeAgainNs;
     private boolean isWarm;
 
-    private StorageKeeper(final BerthNode.Context ctx) {
+    private StorageKeeper(final MemberContext ctx) {
         this.ctx = ctx;
         final NodeConfiguration configuration = ctx.configuration();
         nodeDir = configuration.nodeDir();
@@ -64,7 +64,7 @@ public final class StorageKeeper implements AutoCloseable {
                 new BackgroundThread("berth-storage-" + configuration.nodeId(), JOIN_MS, this::run);
     }
 
-    public static StorageKeeper startFor(final BerthNode.Context ctx) {
+    public static StorageKeeper startFor(final MemberContext ctx) {
         if (!ctx.keepsStorage()) {
             return null;
         }

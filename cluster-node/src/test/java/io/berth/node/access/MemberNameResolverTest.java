@@ -8,8 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupContext;
 import io.berth.node.MemberEndpoints;
+import io.berth.node.PlacementContext;
 import io.berth.node.TestCell;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -58,8 +59,7 @@ class MemberNameResolverTest {
     @Test
     void shouldKeepPeersFromChoosingHowTheirAnswersAreSent(@TempDir final Path dir)
             throws Exception {
-        final BerthNode.Context context =
-                new BerthNode.Context(new TestCell(dir, 1).configuration(0));
+        final GroupContext context = new PlacementContext(new TestCell(dir, 1).configuration(0));
         context.conclude();
         assertSame(MemberNameResolver.class, context.driverContext().nameResolver().getClass());
         final ChannelUri pinned = ChannelUri.parse(context.consensusContext().egressChannel());

@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.berth.code.FileTrees;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupContext;
+import io.berth.node.GroupHost;
+import io.berth.node.Membership;
 import io.berth.node.NodeConfiguration;
-import io.berth.node.NodeLauncher;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStartException;
+import io.berth.node.PlacementContext;
 import io.berth.node.TestCell;
 import io.berth.node.disk.LogSync;
 import io.berth.node.disk.Recovery;
@@ -60,7 +62,7 @@ class DiskFaultTest {
     @BeforeAll
     static void runANode() throws IOException {
         final NodeConfiguration configuration = new TestCell(original, 1).configuration(0);
-        try (BerthNode node = BerthNode.launch(new BerthNode.Context(configuration))) {
+        try (GroupHost node = GroupHost.launch(new PlacementContext(configuration))) {
             TestCell.await(
                     30,
                     () -> "a sync",
@@ -121,7 +123,7 @@ class DiskFaultTest {
 
     @Test
     void shouldStopWithoutARepairWhenASyncFindsTheDiskFull() throws IOException {
-        final BerthNode.Context ctx = context();
+        final GroupContext ctx = context();
         final SyncKeeper keeper = new SyncKeeper(ctx, null, null);
 
         keeper.onFailure(new SyncFailedException("0-0.rec: No space left on device"));
@@ -134,7 +136,7 @@ class DiskFaultTest {
     @Test
     void shouldRepairANodeWhoseSyncMeetsAnInputOutputError() throws IOException {
         copyData();
-        final BerthNode.Context ctx = context();
+        final GroupContext ctx = context();
         try (Scrubber scrubber = new Scrubber(ctx, new NodeRepair(ctx), () -> true)) {
             scrubber.start(null);
 
@@ -219,7 +221,7 @@ class DiskFaultTest {
 
         assertSays(refusedStart(), NodeRepair.SET_ASIDE, "check the file");
 
-        assertTrue(NodeRejoin.hasData(nodeDir));
+        assertTrue(Membership.hasData(nodeDir));
     }
 
     @Test
@@ -245,7 +247,7 @@ class DiskFaultTest {
                                             }));
 
             assertSays(refusal, nodeDir.toString(), "make room");
-            assertFalse(NodeRejoin.hasData(nodeDir));
+            assertFalse(Membership.hasData(nodeDir));
         }
     }
 
@@ -278,8 +280,8 @@ class DiskFaultTest {
         }
     }
 
-    private BerthNode.Context context() {
-        return new BerthNode.Context(member)
+    private GroupContext context() {
+        return new PlacementContext(member)
                 .log(log::add)
                 .terminationHook(ends::incrementAndGet)
                 .restartHook(ends::incrementAndGet);
@@ -290,7 +292,7 @@ class DiskFaultTest {
                 assertThrows(
                         NodeStartException.class,
                         () -> NodeRejoin.run(member, log::add, () -> true));
-        assertEquals(NodeLauncher.EXIT_ENVIRONMENT, refusal.exitCode());
+        assertEquals(NodeStartException.EXIT_ENVIRONMENT, refusal.exitCode());
         return refusal;
     }
 

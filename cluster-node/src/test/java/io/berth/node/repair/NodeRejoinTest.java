@@ -6,13 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.RecordingLog;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupHost;
 import io.berth.node.MemberEndpoints;
+import io.berth.node.Membership;
 import io.berth.node.NodeConfiguration;
-import io.berth.node.NodeLauncher;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStartException;
 import io.berth.node.NodeStatus;
+import io.berth.node.PlacementContext;
 import io.berth.node.TestCell;
 import io.berth.node.TestClient;
 import io.berth.node.storage.NodeLog;
@@ -47,7 +48,7 @@ class NodeRejoinTest {
     private static final int SEGMENT = 1 << 20;
 
     private final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
-    private final BerthNode[] nodes = new BerthNode[NODES];
+    private final GroupHost[] nodes = new GroupHost[NODES];
     @TempDir private Path dir;
 
     @AfterEach
@@ -96,11 +97,11 @@ class NodeRejoinTest {
                         NodeStartException.class,
                         () -> NodeRejoin.run(changed, log::add, () -> false));
 
-        assertEquals(NodeLauncher.EXIT_CONFIGURATION, refusal.exitCode());
+        assertEquals(NodeStartException.EXIT_CONFIGURATION, refusal.exitCode());
         assertTrue(
                 refusal.getMessage().contains("lists 5 node(s), but the cluster has 3"),
                 refusal::getMessage);
-        assertFalse(NodeRejoin.hasData(changed.nodeDir()));
+        assertFalse(Membership.hasData(changed.nodeDir()));
     }
 
     /** Cut off once, and with a leader that restarts meanwhile. */
@@ -117,7 +118,7 @@ class NodeRejoinTest {
         final long committed = status(leader).commitPosition();
 
         NodeRejoin.run(configuration, log::add, () -> hasLogged("fetching the snapshot"));
-        assertFalse(NodeRejoin.hasData(configuration.nodeDir()));
+        assertFalse(Membership.hasData(configuration.nodeDir()));
         log.clear();
         final CompletableFuture<Void> rejoin =
                 CompletableFuture.runAsync(
@@ -128,7 +129,7 @@ class NodeRejoinTest {
         rejoin.get(LIMIT_S, TimeUnit.SECONDS);
 
         assertTrue(hasLogged("was interrupted"));
-        assertTrue(NodeRejoin.hasData(configuration.nodeDir()));
+        assertTrue(Membership.hasData(configuration.nodeDir()));
         try (RecordingLog terms =
                 new RecordingLog(configuration.nodeDir().resolve("cluster").toFile(), false)) {
             assertTrue(terms.getLatestSnapshot(0).logPosition > SEGMENT);
@@ -198,11 +199,11 @@ class NodeRejoinTest {
                 log::add,
                 () -> System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(1));
 
-        assertFalse(NodeRejoin.hasData(cell.configuration(0).nodeDir()));
+        assertFalse(Membership.hasData(cell.configuration(0).nodeDir()));
     }
 
-    private BerthNode launch(final NodeConfiguration configuration) {
-        return BerthNode.launch(new BerthNode.Context(configuration).log(log::add));
+    private GroupHost launch(final NodeConfiguration configuration) {
+        return GroupHost.launch(new PlacementContext(configuration).log(log::add));
     }
 
     /** More than a segment of log on all nodes, then snapshots, then no more log before them. */

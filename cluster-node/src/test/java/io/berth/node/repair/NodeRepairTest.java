@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.node.BerthNode;
+import io.berth.node.Membership;
 import io.berth.node.NodeLauncher;
 import io.berth.node.TestCell;
 import io.berth.placement.PlacementOutput;
@@ -50,11 +52,11 @@ class NodeRepairTest {
         for (int node = 0; node < NODES; node++) {
             final NodeLauncher launcher =
                     node == 1
-                            ? new NodeLauncher(
+                            ? BerthNode.launcher(
                                     lines,
                                     lines,
                                     context -> context.heartFactory(this::wrongInTheFirstRun))
-                            : new NodeLauncher(lines, lines);
+                            : BerthNode.launcher(lines, lines, context -> {});
             final String[] arguments = {cell.write(cell.properties(node)).toString()};
             launchers.add(launcher);
             threads.add(new Thread(() -> launcher.run(arguments)));
@@ -72,7 +74,7 @@ class NodeRepairTest {
                 log.toString().contains("node 1: ALARM: the state of this node differs"),
                 log::toString);
         assertNull(NodeRepair.reason(odd));
-        assertTrue(NodeRejoin.hasData(odd.resolve(NodeRepair.SET_ASIDE)));
+        assertTrue(Membership.hasData(odd.resolve(NodeRepair.SET_ASIDE)));
         assertEquals(0, NodeRepair.lastRepairS(cell.configuration(0).nodeDir()));
         assertEquals(0, NodeRepair.lastRepairS(cell.configuration(2).nodeDir()));
     }

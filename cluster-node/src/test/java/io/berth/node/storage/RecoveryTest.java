@@ -10,11 +10,12 @@ import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.berth.code.FileTrees;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupHost;
 import io.berth.node.NodeConfiguration;
 import io.berth.node.NodeOperations;
 import io.berth.node.NodeStartException;
 import io.berth.node.NodeStatus;
+import io.berth.node.PlacementContext;
 import io.berth.node.TestCell;
 import io.berth.node.TestClient;
 import io.berth.node.disk.DamageException;
@@ -72,7 +73,7 @@ class RecoveryTest {
         final NodeConfiguration configuration = cell.configuration(0);
         final Path aeronDir = configuration.aeronDir();
         final Path clusterDir = configuration.nodeDir().resolve("cluster");
-        try (BerthNode node = BerthNode.launch(new BerthNode.Context(configuration));
+        try (GroupHost node = GroupHost.launch(new PlacementContext(configuration));
                 TestClient client =
                         new TestClient(
                                 cell, aeronDir.resolveSibling("recovery-" + original.hashCode()))) {
@@ -391,8 +392,8 @@ class RecoveryTest {
 
     private void assertStarts() {
         final NodeConfiguration configuration = cell.configuration(0);
-        try (BerthNode ignored =
-                BerthNode.launch(new BerthNode.Context(configuration).log(notes::add))) {
+        try (GroupHost ignored =
+                GroupHost.launch(new PlacementContext(configuration).log(notes::add))) {
             TestCell.await(
                     30,
                     () -> "a leader with the old state: " + notes,

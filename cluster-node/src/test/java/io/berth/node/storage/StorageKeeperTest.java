@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.cluster.CountingHeart;
 import io.berth.cluster.NodeStorage;
 import io.berth.cluster.StoragePolicy;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupContext;
+import io.berth.node.GroupHost;
 import io.berth.node.NodeOperations;
+import io.berth.node.PlacementContext;
 import io.berth.node.TestCell;
 import io.berth.node.TestClient;
 import java.io.IOException;
@@ -42,16 +44,16 @@ class StorageKeeperTest {
         final TestCell cell = new TestCell(dir, NODES);
         final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
         final UnsafeBuffer garbage = new UnsafeBuffer(new byte[1_000]);
-        final List<BerthNode> nodes = new ArrayList<>();
+        final List<GroupHost> nodes = new ArrayList<>();
         try {
             for (int i = 0; i < NODES; i++) {
-                final BerthNode.Context context =
-                        new BerthNode.Context(cell.configuration(i))
+                final GroupContext context =
+                        new PlacementContext(cell.configuration(i))
                                 .heartFactory(CountingHeart.factory(heart -> {}))
                                 .log(log::add)
                                 .snapshotPauseNs(0);
                 context.storage().policy(new StoragePolicy(2 * MB, TimeUnit.HOURS.toNanos(1), MB));
-                nodes.add(BerthNode.launch(context));
+                nodes.add(GroupHost.launch(context));
             }
             final Path aeronDir = cell.configuration(0).aeronDir();
             try (TestClient client =
@@ -88,13 +90,13 @@ class StorageKeeperTest {
         final TestCell cell = new TestCell(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
         final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
-        final BerthNode.Context context =
-                new BerthNode.Context(cell.configuration(0))
+        final GroupContext context =
+                new PlacementContext(cell.configuration(0))
                         .heartFactory(CountingHeart.factory(heart -> {}))
                         .log(log::add)
                         .keepsStorage(false);
         context.storage().set(3 * MB, NodeStorage.Level.LOW, false);
-        try (BerthNode node = BerthNode.launch(context);
+        try (GroupHost node = GroupHost.launch(context);
                 TestClient client =
                         new TestClient(
                                 cell,

@@ -7,6 +7,7 @@ import io.berth.errors.UserError;
 import io.berth.node.Membership;
 import io.berth.node.access.NodeAccess;
 import io.berth.node.disk.DamageException;
+import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.BackupChecksums;
 import io.berth.node.storage.BackupManifest;
@@ -141,7 +142,7 @@ record StoredBackup(Path directory, BackupManifest manifest) {
     /** Like {@link #putInto}, for an event store member, which then starts paused. */
     void putIntoMember(final Path data) throws IOException {
         prepare(data);
-        Checkpoints.markRestored(data, directory);
+        Checkpoints.markRestored(data, LogEnd.of(directory).position());
         replace(data);
     }
 

@@ -1,6 +1,6 @@
 package io.berth.bench.latency;
 
-import io.berth.node.NodeLauncher;
+import io.berth.node.BerthNode;
 
 /** A node with Berth's driver, archive and consensus module that runs an {@link EchoService}. */
 public final class EchoNode {
@@ -9,7 +9,7 @@ public final class EchoNode {
     /** Starts the node from a properties file, as {@link io.berth.node.BerthNode} does. */
     public static void main(final String[] args) {
         System.exit(
-                new NodeLauncher(
+                BerthNode.launcher(
                                 System.out,
                                 System.err,
                                 context -> context.service(EchoService::new))

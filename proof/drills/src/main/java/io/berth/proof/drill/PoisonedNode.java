@@ -1,6 +1,6 @@
 package io.berth.proof.drill;
 
-import io.berth.node.NodeLauncher;
+import io.berth.node.BerthNode;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.StateMachine;
@@ -21,7 +21,7 @@ public final class PoisonedNode {
     /** Starts the node of a properties file, as {@link io.berth.node.BerthNode} does. */
     public static void main(final String[] args) {
         System.exit(
-                new NodeLauncher(
+                BerthNode.launcher(
                                 System.out,
                                 System.err,
                                 context -> context.heartFactory(PoisonedNode::heart))

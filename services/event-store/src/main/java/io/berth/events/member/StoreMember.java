@@ -6,7 +6,7 @@ import io.berth.events.rocks.RocksStore;
 import io.berth.events.sources.PollerJvm;
 import io.berth.events.sources.QueueSender;
 import io.berth.metrics.Samples;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupContext;
 import io.berth.node.GroupMember;
 import io.berth.node.MemberHealth;
 import io.berth.node.NodeConfiguration;
@@ -37,7 +37,7 @@ final class StoreMember implements GroupMember {
     private final EventStoreSettings settings;
     private ClusterKeys keys;
     private StoreService service;
-    private volatile BerthNode.Context running;
+    private volatile GroupContext running;
 
     StoreMember(final EventStoreSettings settings) {
         this.settings = settings;
@@ -60,7 +60,7 @@ final class StoreMember implements GroupMember {
     }
 
     @Override
-    public void configure(final BerthNode.Context context) {
+    public void configure(final GroupContext context) {
         try {
             RocksStore.loadLibrary(configuration().nodeDir());
         } catch (final IOException | RuntimeException | LinkageError failure) {
@@ -96,13 +96,13 @@ final class StoreMember implements GroupMember {
     }
 
     @Override
-    public void serve(final BerthNode node, final ControlServer control) {
+    public void serve(final GroupContext context, final ControlServer control) {
         final LeaderRoutes routes = new LeaderRoutes(control, service);
         new EventRoutes(routes, configuration()).add();
         new SettingRoutes(routes).add();
         new SourceRoutes(routes).add();
         new UsageRoutes(routes).add();
-        CheckpointFetch.serve(configuration().nodeDir(), control);
+        CheckpointFetch.serve(configuration().nodeDir(), control::route);
         control.openRoute(AgreedClock.PATH, AgreedClock::serve);
         control.beforeLogin(keys::refresh);
         try {
@@ -115,7 +115,7 @@ final class StoreMember implements GroupMember {
                             + NodeLocks.reason(failure)
                             + "): run both as the same user");
         }
-        running = node.context();
+        running = context;
     }
 
     @Override
@@ -142,7 +142,7 @@ final class StoreMember implements GroupMember {
 
     @Override
     public void collect(final Samples samples) {
-        final BerthNode.Context context = running;
+        final GroupContext context = running;
         final Path nodeDir = configuration().nodeDir();
         samples.add(
                 "berth_events_ready",

@@ -21,7 +21,7 @@ import io.berth.events.state.EventMachine;
 import io.berth.events.state.LogEntry;
 import io.berth.events.state.StoredFormat;
 import io.berth.events.wire.Cbor;
-import io.berth.node.BerthNode;
+import io.berth.node.GroupContext;
 import io.berth.node.HostedService;
 import io.berth.node.disk.DamageException;
 import io.berth.node.storage.Checkpoints;
@@ -55,7 +55,7 @@ final class StoreService implements HostedService {
     /** Shorter than a client's timeout, so that the client learns why. */
     private static final long RESPONSE_MS = 3_500;
 
-    private final BerthNode.Context context;
+    private final GroupContext context;
     private final Leadership.Outside outside;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final DigestTrail trail = new DigestTrail();
@@ -71,8 +71,7 @@ final class StoreService implements HostedService {
     private boolean isTermOwn;
     private long retryNs = System.nanoTime();
 
-    StoreService(
-            final BerthNode.Context context, final Function<Executor, Leadership.Outside> outside) {
+    StoreService(final GroupContext context, final Function<Executor, Leadership.Outside> outside) {
         this.context = context;
         this.outside = outside.apply(this::execute);
     }
