@@ -1,5 +1,7 @@
 package io.berth.node;
 
+import io.berth.node.group.NodeLauncher;
+import io.berth.node.member.NodeConfiguration;
 import java.io.PrintStream;
 import java.util.function.Consumer;
 

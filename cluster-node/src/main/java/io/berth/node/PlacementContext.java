@@ -6,6 +6,8 @@ import io.berth.cluster.PlacementClusteredService;
 import io.berth.cluster.ServiceWindow;
 import io.berth.node.access.AccessKeeper;
 import io.berth.node.control.HintSender;
+import io.berth.node.group.GroupContext;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.node.storage.EpochFiles;
 import io.berth.placement.PlacementOutput;

@@ -3,6 +3,8 @@ package io.berth.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.berth.node.control.MemberHealth;
+import io.berth.node.member.NodeStatus;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

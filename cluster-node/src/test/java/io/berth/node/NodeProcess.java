@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A node in a process of its own. */
-final class NodeProcess implements AutoCloseable {
+public final class NodeProcess implements AutoCloseable {
     private final Process process;
     private final Path out;
     private final Path err;
 
-    NodeProcess(final TestCell cell, final Path properties) throws IOException {
+    public NodeProcess(final TestCell cell, final Path properties) throws IOException {
         out = Files.createTempFile(cell.dir, "node", ".out");
         err = Files.createTempFile(cell.dir, "node", ".err");
         final List<String> command = new ArrayList<>();
@@ -32,7 +32,7 @@ final class NodeProcess implements AutoCloseable {
                         .start();
     }
 
-    void awaitReady() {
+    public void awaitReady() {
         TestCell.await(
                 30,
                 () -> "a node that is ready: " + err(),
@@ -40,27 +40,27 @@ final class NodeProcess implements AutoCloseable {
                 () -> out().contains(" ready"));
     }
 
-    int awaitExit() throws InterruptedException {
+    public int awaitExit() throws InterruptedException {
         if (!process.waitFor(40, TimeUnit.SECONDS)) {
             throw new AssertionError("still runs: " + out() + err());
         }
         return process.exitValue();
     }
 
-    void terminate() {
+    public void terminate() {
         process.destroy();
     }
 
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         process.destroyForcibly();
         awaitExit();
     }
 
-    String out() {
+    public String out() {
         return read(out);
     }
 
-    String err() {
+    public String err() {
         return read(err);
     }
 

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.node.group.GroupHost;
+import io.berth.node.member.NodeOperations;
+import io.berth.node.member.NodeStatus;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
 import io.berth.schemas.protocol.DigestMarkDecoder;
 import java.nio.file.Path;

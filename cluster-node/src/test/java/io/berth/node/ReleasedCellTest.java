@@ -3,6 +3,8 @@ package io.berth.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.node.group.GroupHost;
+import io.berth.node.member.NodeOperations;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;

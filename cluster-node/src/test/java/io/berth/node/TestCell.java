@@ -1,6 +1,7 @@
 package io.berth.node;
 
 import io.berth.config.ProcessProperties;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
+import io.berth.node.member.MemberEndpoints;
 import io.berth.schemas.protocol.ClientHelloEncoder;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
 import io.berth.schemas.protocol.InvokeEncoder;
@@ -29,13 +30,13 @@ public final class TestClient implements AutoCloseable, EgressListener {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[2048]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     final List<Integer> templates = new ArrayList<>();
-    final List<Long> egressNumbers = new ArrayList<>();
-    long welcomedClientId;
+    public final List<Long> egressNumbers = new ArrayList<>();
+    public long welcomedClientId;
     int welcomedLevel;
-    long term = -1;
-    long entries;
-    long ignored;
-    boolean initialised;
+    public long term = -1;
+    public long entries;
+    public long ignored;
+    public boolean initialised;
 
     public TestClient(final TestCell cell, final Path aeronDir) {
         driver =
@@ -101,7 +102,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
         }
     }
 
-    void sendHello() {
+    public void sendHello() {
         final ClientHelloEncoder hello = new ClientHelloEncoder();
         hello.wrapAndApplyHeader(buffer, 0, header)
                 .nonceHigh(1)
@@ -121,7 +122,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
         send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + query.encodedLength());
     }
 
-    void sendMarkDigest() {
+    public void sendMarkDigest() {
         final MarkDigestEncoder mark = new MarkDigestEncoder();
         mark.wrapAndApplyHeader(buffer, 0, header).correlationId(6);
         send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + mark.encodedLength());
@@ -133,7 +134,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
         send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + set.encodedLength());
     }
 
-    void sendInvoke(final long sequence) {
+    public void sendInvoke(final long sequence) {
         final InvokeEncoder invoke = new InvokeEncoder();
         invoke.wrapAndApplyHeader(buffer, 0, header)
                 .clientId(77)
@@ -162,12 +163,12 @@ public final class TestClient implements AutoCloseable, EgressListener {
     }
 
     /** Polls until a message of this template has come since the call. */
-    void awaitAnswer(final int templateId) {
+    public void awaitAnswer(final int templateId) {
         final int from = templates.size();
         awaitAnswer(templateId, from);
     }
 
-    void awaitAnswer(final int templateId, final int from) {
+    public void awaitAnswer(final int templateId, final int from) {
         TestCell.await(
                 15,
                 () -> "an answer with template " + templateId + ", had " + templates,

@@ -10,6 +10,7 @@ import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.berth.node.member.NodeAccess;
 import io.berth.schemas.protocol.ResumeSessionDecoder;
 import io.berth.transport.AeronFields;
 import io.berth.wire.SessionCredentials;

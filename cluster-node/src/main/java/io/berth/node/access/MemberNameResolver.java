@@ -2,7 +2,7 @@ package io.berth.node.access;
 
 import io.aeron.driver.DefaultNameResolver;
 import io.aeron.driver.NameResolverAgent;
-import io.berth.node.MemberEndpoints;
+import io.berth.node.member.MemberEndpoints;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashSet;

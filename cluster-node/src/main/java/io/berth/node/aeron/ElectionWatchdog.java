@@ -1,9 +1,9 @@
 package io.berth.node.aeron;
 
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.MemberContext;
-import io.berth.node.NodeOperations;
-import io.berth.node.NodeStatus;
+import io.berth.node.member.MemberContext;
+import io.berth.node.member.NodeOperations;
+import io.berth.node.member.NodeStatus;
 import io.berth.transport.ClockWatch;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.berth.node.aeron;
 
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterClock;
-import io.berth.node.FailoverTimings;
+import io.berth.node.member.FailoverTimings;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

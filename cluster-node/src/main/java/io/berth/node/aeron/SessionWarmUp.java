@@ -1,7 +1,7 @@
 package io.berth.node.aeron;
 
 import io.aeron.Aeron;
-import io.berth.node.NodeStartException;
+import io.berth.node.member.NodeStartException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

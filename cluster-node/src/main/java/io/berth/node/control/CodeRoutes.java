@@ -8,7 +8,7 @@ import io.berth.code.Manifest;
 import io.berth.control.ControlException;
 import io.berth.control.ControlRequest;
 import io.berth.control.Fields;
-import io.berth.node.NodeConfiguration;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.schemas.protocol.KeyRole;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
 import io.berth.control.Fields;
-import io.berth.node.RestartMode;
+import io.berth.node.member.RestartMode;
 import io.berth.node.storage.BackupDirectory;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.NodeLog;

@@ -4,10 +4,9 @@ import io.berth.cluster.ServiceWindow;
 import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
 import io.berth.control.NodeHealth;
-import io.berth.node.MemberHealth;
-import io.berth.node.NodeConfiguration;
-import io.berth.node.NodeOperations;
-import io.berth.node.NodeStatus;
+import io.berth.node.member.NodeConfiguration;
+import io.berth.node.member.NodeOperations;
+import io.berth.node.member.NodeStatus;
 import java.io.IOException;
 import java.util.Objects;
 

@@ -1,7 +1,7 @@
 package io.berth.node.control;
 
 import io.aeron.exceptions.AeronException;
-import io.berth.node.NodeOperations;
+import io.berth.node.member.NodeOperations;
 import io.berth.node.storage.BackupDirectory;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.DiskSpace;

@@ -2,9 +2,9 @@ package io.berth.node.repair;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
-import io.berth.node.Membership;
 import io.berth.node.disk.ArchiveCatalog;
 import io.berth.node.disk.Recovery;
+import io.berth.node.member.Membership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

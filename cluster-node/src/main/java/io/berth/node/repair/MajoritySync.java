@@ -4,7 +4,7 @@ import io.berth.cluster.Durability;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
-import io.berth.node.MemberContext;
+import io.berth.node.member.MemberContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

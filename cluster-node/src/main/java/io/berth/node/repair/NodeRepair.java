@@ -2,11 +2,11 @@ package io.berth.node.repair;
 
 import io.berth.cluster.NodeStorage;
 import io.berth.code.FileTrees;
-import io.berth.node.MemberContext;
-import io.berth.node.NodeConfiguration;
-import io.berth.node.NodeStartException;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.Recovery;
+import io.berth.node.member.MemberContext;
+import io.berth.node.member.NodeConfiguration;
+import io.berth.node.member.NodeStartException;
 import io.berth.node.storage.Checkpoints;
 import io.berth.storage.DiskFaults;
 import io.berth.storage.DurableFiles;
@@ -158,7 +158,7 @@ public final class NodeRepair {
     }
 
     /** Moves the damaged data aside, or deletes a partial fetch if that was already done. */
-    static void setAside(final Path nodeDir) throws IOException {
+    public static void setAside(final Path nodeDir) throws IOException {
         final Path aside = DurableFiles.createDirectories(nodeDir.resolve(SET_ASIDE));
         for (final String part : partsIn(nodeDir)) {
             if (Files.exists(aside.resolve(part))) {
@@ -171,7 +171,7 @@ public final class NodeRepair {
     }
 
     /** Returns the subdirectories that hold a member's log and snapshots. */
-    static List<String> partsIn(final Path nodeDir) {
+    public static List<String> partsIn(final Path nodeDir) {
         return Files.exists(nodeDir.resolve(Checkpoints.DIRECTORY))
                 ? List.of("cluster", "archive", Checkpoints.DIRECTORY)
                 : List.of("cluster", "archive");

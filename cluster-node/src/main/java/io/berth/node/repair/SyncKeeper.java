@@ -2,10 +2,10 @@ package io.berth.node.repair;
 
 import io.berth.cluster.Durability;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.node.MemberContext;
-import io.berth.node.NodeOperations;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.LogSync;
+import io.berth.node.member.MemberContext;
+import io.berth.node.member.NodeOperations;
 import io.berth.storage.DiskFaults;
 import java.io.IOException;
 import java.io.SyncFailedException;

@@ -1,5 +1,6 @@
 package io.berth.node.storage;
 
+import io.berth.node.member.BackupSettings;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
-import io.berth.node.GroupContext;
-import io.berth.node.MemberEndpoints;
 import io.berth.node.PlacementContext;
 import io.berth.node.TestCell;
+import io.berth.node.group.GroupContext;
+import io.berth.node.member.MemberEndpoints;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

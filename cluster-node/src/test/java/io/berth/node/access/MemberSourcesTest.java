@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.media.UdpChannel;
 import io.berth.config.ProcessProperties;
-import io.berth.node.NodeConfiguration;
 import io.berth.node.TestCell;
+import io.berth.node.member.AccessSettings;
+import io.berth.node.member.NodeAccess;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.node.storage.SnapshotBackup;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;

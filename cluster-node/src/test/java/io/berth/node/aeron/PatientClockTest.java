@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterClock;
-import io.berth.node.FailoverProfile;
-import io.berth.node.FailoverTimings;
+import io.berth.node.member.FailoverProfile;
+import io.berth.node.member.FailoverTimings;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

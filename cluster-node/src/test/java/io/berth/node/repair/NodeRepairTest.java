@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.node.BerthNode;
-import io.berth.node.Membership;
-import io.berth.node.NodeLauncher;
 import io.berth.node.TestCell;
+import io.berth.node.group.NodeLauncher;
+import io.berth.node.member.Membership;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.StateMachine;

@@ -9,6 +9,7 @@ import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.archive.codecs.CatalogHeaderEncoder;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
+import io.berth.node.member.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.berth.ops.cluster;
 
 import io.berth.errors.UserError;
-import io.berth.node.NodeConfiguration;
+import io.berth.node.member.NodeConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.berth.ops.cluster;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.ElectionState;
-import io.berth.node.NodeOperations;
+import io.berth.node.member.NodeOperations;
 import io.berth.ops.local.CounterFile;
 import io.berth.placement.state.FeatureLevel;
 

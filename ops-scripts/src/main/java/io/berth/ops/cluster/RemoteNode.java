@@ -2,9 +2,9 @@ package io.berth.ops.cluster;
 
 import io.berth.control.ControlException;
 import io.berth.errors.Errors;
-import io.berth.node.RestartMode;
 import io.berth.node.control.ControlClient;
 import io.berth.node.control.NodeReport;
+import io.berth.node.member.RestartMode;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

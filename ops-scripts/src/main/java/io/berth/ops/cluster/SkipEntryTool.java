@@ -10,7 +10,7 @@ import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.node.FailedEntryFile;
-import io.berth.node.SkipProperty;
+import io.berth.node.member.SkipProperty;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.storage.DurableFiles;

@@ -2,8 +2,8 @@ package io.berth.ops.command;
 
 import io.berth.events.member.EventStoreSettings;
 import io.berth.metrics.HttpAddress;
-import io.berth.node.MemberEndpoints;
-import io.berth.node.NodeConfiguration;
+import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.Output;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;

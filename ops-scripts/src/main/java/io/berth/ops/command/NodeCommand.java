@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
-import io.berth.node.NodeConfiguration;
-import io.berth.node.access.NodeAccess;
+import io.berth.node.member.NodeAccess;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.Subcommands;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;

@@ -4,7 +4,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.metrics.HttpAddress;
-import io.berth.node.NodeStartException;
+import io.berth.node.member.NodeStartException;
 import io.berth.ops.Output;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;

@@ -1,7 +1,7 @@
 package io.berth.ops.doctor;
 
-import io.berth.node.NodeConfiguration;
-import io.berth.node.access.NodeAccess;
+import io.berth.node.member.NodeAccess;
+import io.berth.node.member.NodeConfiguration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

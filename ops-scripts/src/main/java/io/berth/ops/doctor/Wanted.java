@@ -1,7 +1,7 @@
 package io.berth.ops.doctor;
 
-import io.berth.node.NodeNeeds;
-import io.berth.node.NodeProfile;
+import io.berth.node.group.NodeNeeds;
+import io.berth.node.member.NodeProfile;
 
 /**
  * The requirements against which a host is checked.

@@ -2,9 +2,9 @@ package io.berth.ops.install;
 
 import io.berth.errors.UserError;
 import io.berth.events.member.EventStoreSettings;
-import io.berth.node.MemberEndpoints;
-import io.berth.node.NodeConfiguration;
-import io.berth.node.NodeStartException;
+import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.NodeConfiguration;
+import io.berth.node.member.NodeStartException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -17,7 +17,7 @@ import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.control.Sha256;
 import io.berth.errors.UserError;
-import io.berth.node.Membership;
+import io.berth.node.member.Membership;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
 import io.berth.ops.BerthCommand;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.node.NodeConfiguration;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.MemberSettings;

@@ -1,6 +1,7 @@
 package io.berth.node;
 
 import io.berth.config.ProcessProperties;
+import io.berth.node.member.NodeConfiguration;
 
 /** Reads the configuration of a node as its start does. */
 public final class NodeConfigurations {

@@ -2,7 +2,7 @@ package io.berth.system;
 
 import io.berth.events.member.EventStoreSettings;
 import io.berth.front.FrontEndSettings;
-import io.berth.node.NodeConfiguration;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;

@@ -4,7 +4,7 @@ import io.berth.config.IngressEndpoints;
 import io.berth.control.ControlChannel;
 import io.berth.events.Counts;
 import io.berth.events.EventClient;
-import io.berth.node.NodeOperations;
+import io.berth.node.member.NodeOperations;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;

@@ -4,7 +4,7 @@ import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlRequest;
 import io.berth.control.Fields;
-import io.berth.node.NodeConfiguration;
+import io.berth.node.member.NodeConfiguration;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.berth.events.member;
 
-import io.berth.node.NodeLauncher;
+import io.berth.node.group.NodeLauncher;
 
 /** Runs one member of the event store, with the exit codes of {@link NodeLauncher}. */
 public final class BerthEventStore {

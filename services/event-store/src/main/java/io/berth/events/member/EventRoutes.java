@@ -17,7 +17,7 @@ import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.EventView;
 import io.berth.events.wire.Operation;
-import io.berth.node.NodeConfiguration;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.node.storage.DiskSpace;
 import java.io.IOException;
 import java.util.HashMap;

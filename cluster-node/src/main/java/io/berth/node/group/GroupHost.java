@@ -1,0 +1,72 @@
+package io.berth.node.group;
+
+import io.berth.node.aeron.ElectionWatchdog;
+import io.berth.node.member.NodeProfile;
+import io.berth.node.storage.BackupKeeper;
+import io.berth.node.storage.CodeKeeper;
+import io.berth.node.storage.StorageKeeper;
+import io.berth.transport.DriverDirectory;
+import org.agrona.CloseHelper;
+
+/** Runs one member of a Raft group: media driver, archive, consensus module and service. */
+public final class GroupHost implements AutoCloseable {
+
+    private final GroupContext ctx;
+    private final AeronRuntime runtime;
+    private final DriverDirectory driverDirectory;
+    private ElectionWatchdog watchdog;
+    private StorageKeeper storageKeeper;
+    private BackupKeeper backupKeeper;
+
+    private AutoCloseable keepers;
+
+    private GroupHost(
+            final GroupContext ctx,
+            final AeronRuntime runtime,
+            final DriverDirectory driverDirectory) {
+        this.ctx = ctx;
+        this.runtime = runtime;
+        this.driverDirectory = driverDirectory;
+    }
+
+    /**
+     * Starts a node and returns once all components run, possibly before a leader is elected.
+     *
+     * @throws NodeStartException if the node cannot start for a known reason.
+     */
+    public static GroupHost launch(final GroupContext context) {
+        context.conclude();
+        context.recover();
+        final AeronRuntime runtime =
+                context.configuration().profile() == NodeProfile.DEV
+                        ? new InvokedNodeRuntime(context)
+                        : new ThreadedNodeRuntime(context);
+        final GroupHost node = new GroupHost(context, runtime, context.takeDriverDirectory());
+        try {
+            runtime.start();
+        } catch (final Exception failure) {
+            node.driverDirectory.close();
+            throw failure;
+        }
+
+        node.watchdog = ElectionWatchdog.startFor(context);
+        node.storageKeeper = StorageKeeper.startFor(context);
+        node.keepers = context.startKeepers();
+        context.integrity().start(context.code().map(CodeKeeper::store).orElse(null));
+        node.backupKeeper =
+                BackupKeeper.startFor(context, () -> context.code().ifPresent(CodeKeeper::look));
+        return node;
+    }
+
+    public GroupContext context() {
+        return ctx;
+    }
+
+    /** Stops the node. If it was the leader, another node takes over within half a second. */
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(watchdog, storageKeeper, backupKeeper, keepers, ctx.integrity());
+        runtime.close();
+        driverDirectory.close();
+    }
+}

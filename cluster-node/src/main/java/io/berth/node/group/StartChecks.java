@@ -1,0 +1,111 @@
+package io.berth.node.group;
+
+import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.NodeConfiguration;
+import io.berth.node.member.NodeLocks;
+import io.berth.node.member.NodeProfile;
+import io.berth.node.member.NodeStartException;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Checks ports and shared memory before the start, so that a problem gets a clear message. */
+final class StartChecks {
+    /** The bytes for counters, error logs, IPC between components and consensus traffic. */
+    private static final long FIXED_SHARED_MEMORY = 24L << 20;
+
+    private static final int TERMS_PER_BUFFER = 3;
+
+    /** The assumed term length of ingress publications. Clients and workers choose the real one. */
+    private static final int INGRESS_TERM_LENGTH = 128 << 10;
+
+    private StartChecks() {}
+
+    /** Throws if one of this node's endpoints cannot be bound. */
+    static void ports(final NodeConfiguration configuration) {
+        for (final String[] endpoint : configuration.self().endpoints()) {
+            final String host = MemberEndpoints.host(endpoint[1]);
+            final InetSocketAddress address =
+                    new InetSocketAddress(host, MemberEndpoints.port(endpoint[1]));
+            final String what =
+                    MemberEndpoints.KEY
+                            + ": the "
+                            + endpoint[0]
+                            + " endpoint "
+                            + endpoint[1]
+                            + " of node "
+                            + configuration.nodeId();
+            if (address.isUnresolved()) {
+                throw NodeStartException.badEnvironment(what + " has a host that does not resolve");
+            }
+            try (DatagramChannel channel = DatagramChannel.open()) {
+                channel.bind(address);
+            } catch (final BindException e) {
+                final boolean foreign = e.getMessage() != null && e.getMessage().contains("assign");
+                throw NodeStartException.badEnvironment(
+                        what + (foreign ? " is not an address of this machine" : " is in use"));
+            } catch (final IOException e) {
+                throw NodeStartException.badEnvironment(
+                        what + " can't be bound: " + NodeLocks.reason(e));
+            }
+        }
+    }
+
+    /** Throws if the media driver's file system has too little free space. */
+    static void sharedMemory(final NodeConfiguration configuration) {
+        final long needed =
+                configuration.minSharedMemory() >= 0
+                        ? configuration.minSharedMemory()
+                        : neededSharedMemory(configuration);
+        final Path directory = configuration.aeronDir().getParent();
+        final long usable;
+        try {
+            final FileStore store = Files.getFileStore(directory);
+            usable = store.getUsableSpace();
+        } catch (final IOException e) {
+            throw NodeStartException.badEnvironment(
+                    "berth.aeron.dir: the space of "
+                            + directory
+                            + " can't be read: "
+                            + NodeLocks.reason(e));
+        }
+        if (usable < needed) {
+            throw NodeStartException.badEnvironment(
+                    "berth.aeron.dir: "
+                            + directory
+                            + " has "
+                            + (usable >> 20)
+                            + " MiB free and the node needs "
+                            + (needed + (1 << 20) - 1 >> 20)
+                            + " MiB (berth.log.term, berth.sessions.max or berth.shm.min change"
+                            + " that)");
+        }
+    }
+
+    /**
+     * Returns the bytes needed with all sessions open. Session buffers are sparse files, so a
+     * shortage would otherwise show up only as a crash on a later write.
+     */
+    static long neededSharedMemory(final NodeConfiguration configuration) {
+        return neededSharedMemory(
+                configuration.profile(),
+                configuration.logTermLength(),
+                configuration.egressTermLength(),
+                configuration.maxSessions());
+    }
+
+    static long neededSharedMemory(
+            final NodeProfile profile,
+            final int logTermLength,
+            final int egressTermLength,
+            final int sessions) {
+        final long log = (long) TERMS_PER_BUFFER * logTermLength;
+        final long session = (long) TERMS_PER_BUFFER * (INGRESS_TERM_LENGTH + egressTermLength);
+        final long ipc = 2L * TERMS_PER_BUFFER * profile.ipcTermLength;
+        return FIXED_SHARED_MEMORY + log + ipc + session * sessions;
+    }
+}

@@ -1,0 +1,114 @@
+package io.berth.node.group;
+
+import io.aeron.CommonContext;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.berth.node.access.MemberNameResolver;
+import io.berth.node.access.MemberSources;
+import io.berth.node.disk.FrameChecksum;
+import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.NodeConfiguration;
+import io.berth.node.member.NodeProfile;
+import io.berth.node.member.NodeThreads;
+import io.berth.node.storage.DiskSpace;
+import io.berth.transport.DriverSetup;
+import io.berth.transport.ProcessClock;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.AgentInvoker;
+
+/** Configures a node's media driver and archive. */
+final class TransportContexts {
+    static final long IMAGE_LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
+    static final long CYCLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int COUNTERS_LENGTH = 4 << 20;
+
+    private TransportContexts() {}
+
+    static MediaDriver.Context driver(final GroupContext ctx) {
+        final NodeConfiguration configuration = ctx.configuration();
+        final boolean dev = configuration.profile() == NodeProfile.DEV;
+        final MemberSources sources = new MemberSources(configuration, ctx.access(), ctx.log());
+        final MediaDriver.Context driver =
+                DriverSetup.newContext(
+                                dev ? ctx.waits().node() : null,
+                                ctx.hasClients() ? sources : sources.withClosedIngress())
+                        .aeronDirectoryName(configuration.aeronDir().toString())
+                        .warnIfDirectoryExists(false)
+                        .threadingMode(dev ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
+                        .nameResolver(new MemberNameResolver(configuration.members()))
+                        // The DNS thread handles new publications one by one, which delays a new
+                        // leader. Disable it if no names need resolving.
+                        .asyncExecutorEnabled(!MemberEndpoints.areLiterals(configuration.members()))
+                        .termBufferSparseFile(true)
+                        .mtuLength(GroupContext.MTU_LENGTH)
+                        .ipcMtuLength(GroupContext.MTU_LENGTH)
+                        .publicationTermBufferLength(configuration.profile().ipcTermLength)
+                        .ipcTermBufferLength(configuration.profile().ipcTermLength)
+                        .counterValuesBufferLength(COUNTERS_LENGTH)
+                        .spiesSimulateConnection(true)
+                        .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS + 3 * configuration.pausesNs())
+                        .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(100))
+                        .publicationLingerTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
+                        .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .senderCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .receiverCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .errorHandler(ctx.errorHandler());
+        // The log of a sole member never connects, so its SETUP frames would be repeated forever.
+        if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
+                && ctx.configuration().members().size() > 1) {
+            driver.sendChannelEndpointSupplier(ctx.setupRepeater());
+        }
+        if (!dev) {
+            driver.conductorIdleStrategy(ctx.newParkingStrategy())
+                    .conductorThreadFactory(NodeThreads.named(NodeThreads.DRIVER))
+                    .senderIdleStrategy(ctx.setupRepeater().pollingWhileIdle(ctx.newIdleStrategy()))
+                    .senderThreadFactory(NodeThreads.named(NodeThreads.SENDER))
+                    .receiverIdleStrategy(ctx.newIdleStrategy())
+                    .receiverThreadFactory(NodeThreads.named(NodeThreads.RECEIVER));
+        }
+        return driver;
+    }
+
+    static Archive.Context archive(final GroupContext ctx, final AgentInvoker driverInvoker) {
+        final NodeConfiguration configuration = ctx.configuration();
+        final MemberEndpoints self = configuration.self();
+        final boolean dev = configuration.profile() == NodeProfile.DEV;
+        final Archive.Context archive =
+                new Archive.Context()
+                        .aeronDirectoryName(configuration.aeronDir().toString())
+                        .archiveDir(configuration.nodeDir().resolve("archive").toFile())
+                        .controlChannel("aeron:udp?endpoint=" + self.archive())
+                        .localControlChannel(CommonContext.IPC_CHANNEL)
+                        .replicationChannel(
+                                "aeron:udp?endpoint=" + MemberEndpoints.host(self.archive()) + ":0")
+                        .recordingEventsEnabled(false)
+                        .threadingMode(
+                                dev ? ArchiveThreadingMode.INVOKER : ArchiveThreadingMode.DEDICATED)
+                        .idleStrategySupplier(ctx::newParkingStrategy)
+                        .threadFactory(NodeThreads.named(NodeThreads.ARCHIVE))
+                        .recorderIdleStrategySupplier(ctx::newIdleStrategy)
+                        .recorderThreadFactory(NodeThreads.named(NodeThreads.RECORDER))
+                        .replayerIdleStrategySupplier(ctx::newParkingStrategy)
+                        .replayerThreadFactory(NodeThreads.named(NodeThreads.REPLAYER))
+                        .segmentFileLength(configuration.archiveSegmentLength())
+                        .fileSyncLevel(configuration.fileSyncLevel())
+                        .catalogFileSyncLevel(Math.max(1, configuration.fileSyncLevel()))
+                        .recordChecksum(new FrameChecksum())
+                        .replayChecksum(new FrameChecksum())
+                        .lowStorageSpaceThreshold(DiskSpace.LEAST_FOR_ARCHIVE)
+                        .controlTermBufferLength(64 << 10)
+                        .epochClock(ProcessClock.INSTANCE)
+                        .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
+                        .errorHandler(
+                                ctx.integrity() == null
+                                        ? ctx.errorHandler()
+                                        : ctx.integrity().archiveErrors(ctx.errorHandler()));
+        if (driverInvoker != null) {
+            archive.mediaDriverAgentInvoker(driverInvoker);
+        }
+        return archive;
+    }
+}

@@ -1,0 +1,145 @@
+package io.berth.node.member;
+
+import io.berth.cluster.AccessView;
+import io.berth.control.ControlRequest;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.storage.DurableFiles;
+import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
+import io.berth.wire.Identity;
+import io.berth.wire.KeyPages;
+import io.berth.wire.SessionCredentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A node's identity and the keys that it accepts. A node applies its Raft log only once there is a
+ * leader, and until then uses the keys saved by its previous run. Thread-safe.
+ */
+public final class NodeAccess {
+    /** The file in the node's directory that holds its key pair. */
+    public static final String KEY_FILE = "node.key";
+
+    /** The file in the node's directory that holds the last known public keys. */
+    public static final String KNOWN_FILE = "known.keys";
+
+    /** The route by which the event store learns the keys. */
+    public static final String LIST_PATH = "/key-list";
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final Path nodeDir;
+    private final Consumer<String> log;
+    private final AccessView view = new AccessView(this::identity);
+    private final AccessList ofNewCell;
+    private final CountDownLatch current = new CountDownLatch(1);
+    private volatile AccessList lastKnown;
+    private Identity identity;
+
+    public NodeAccess(final NodeConfiguration configuration, final Consumer<String> log) {
+        this.log = log;
+        nodeDir = configuration.nodeDir();
+        final Grant first = configuration.access().firstOperator();
+        ofNewCell = first == null ? null : AccessList.OPEN.add(first).require(true);
+        lastKnown = readKnown();
+    }
+
+    /** Returns a random nonce for a peer to sign. */
+    public static byte[] newChallenge() {
+        final byte[] nonce = new byte[SessionCredentials.NONCE_LENGTH];
+        RANDOM.nextBytes(nonce);
+        return nonce;
+    }
+
+    public boolean requiresKeys() {
+        return known().isRequired();
+    }
+
+    /** Like {@link #requiresKeys}, but ignores the configured first key of a new cluster. */
+    public boolean logRequiresKeys() {
+        final AccessList kept = lastKnown;
+        return (kept == null ? view.list() : kept).isRequired();
+    }
+
+    /** Returns this node's key pair, which is generated on first use. */
+    public synchronized Identity identity() {
+        if (identity == null) {
+            try {
+                identity = Identity.loadOrMake(nodeDir.resolve(KEY_FILE));
+            } catch (final IllegalArgumentException problem) {
+                log.accept(
+                        problem.getMessage() + "; this node uses a temporary key until it exits");
+                identity = Identity.generate();
+            }
+        }
+        return identity;
+    }
+
+    public AccessView view() {
+        return view;
+    }
+
+    /** Returns the keys from the Raft log, or the configured first key until initialisation. */
+    public AccessList inForce() {
+        return ofNewCell == null || view.isInitialised() ? view.list() : ofNewCell;
+    }
+
+    /** Returns the current keys or, until the log is applied, those saved by the previous run. */
+    public AccessList known() {
+        final AccessList kept = lastKnown;
+        return kept == null ? inForce() : kept;
+    }
+
+    /** Switches to the keys from the Raft log, and saves this list for the next start. */
+    public void keep(final AccessList list) throws IOException {
+        lastKnown = null;
+        current.countDown();
+        DurableFiles.write(nodeDir.resolve(KNOWN_FILE), KeyPages.toBytes(list));
+    }
+
+    /** Switches to a list that another process has supplied, without saving it. */
+    public void adopt(final AccessList list) {
+        lastKnown = list;
+        current.countDown();
+    }
+
+    /** Responds to {@link #LIST_PATH}. */
+    public void serveList(final ControlRequest request) throws IOException {
+        request.requireOperator();
+        request.answer(KeyPages.toBytes(known()));
+    }
+
+    /** Waits until the keys from the Raft log replace the saved ones. Returns false on timeout. */
+    public boolean isCurrentWithin(final long ms) {
+        try {
+            return current.await(ms, TimeUnit.MILLISECONDS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private AccessList readKnown() {
+        final Path file = nodeDir.resolve(KNOWN_FILE);
+        if (!Files.exists(file)) {
+            return null;
+        }
+        try {
+            return KeyPages.parse(Files.readAllBytes(file));
+        } catch (final IOException | RuntimeException damage) {
+            log.accept(
+                    file
+                            + " can't be read: until there is a leader, only "
+                            + KEY_FILE
+                            + " in that directory is accepted as an operator's key");
+            return AccessList.OPEN
+                    .add(Grant.of("node", identity().publicKey(), KeyRole.OPERATOR))
+                    .require(true);
+        }
+    }
+}
