@@ -1,6 +1,7 @@
 package io.berth.ops;
 
-import io.berth.ops.command.WritingCommand;
+import io.berth.ops.cli.Output;
+import io.berth.ops.cli.WritingCommand;
 import picocli.CommandLine;
 
 /** Creates command objects and gives each {@link WritingCommand} its output streams. */

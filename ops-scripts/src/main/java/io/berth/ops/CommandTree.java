@@ -1,7 +1,8 @@
 package io.berth.ops;
 
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.Subcommands;
 import io.berth.ops.command.CompletionCommand;
-import io.berth.ops.command.HelpCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

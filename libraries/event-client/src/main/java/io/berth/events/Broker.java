@@ -1,5 +1,6 @@
 package io.berth.events;
 
+import io.berth.events.wire.Ranges;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.control.ControlChannel;
 import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
+import io.berth.events.wire.Ranges;
 import io.berth.wire.Identity;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class EventClient {
             final EventState state,
             final String cursor,
             final int limit) {
-        return Cbor.readPage(
+        return Cbor.read(
                 ask(
                         Operation.LIST,
                         state,
@@ -76,13 +77,16 @@ public final class EventClient {
                         cursor,
                         "limit",
                         limit),
+                Page.class,
                 EventInfo.class);
     }
 
     /** Lists the functions that have events or are paused. An empty tenant stands for all. */
     public Page<QueueInfo> queues(final String tenant, final String cursor) {
-        return Cbor.readPage(
-                ask(Operation.QUEUES, null, "tenant", tenant, "cursor", cursor), QueueInfo.class);
+        return Cbor.read(
+                ask(Operation.QUEUES, null, "tenant", tenant, "cursor", cursor),
+                Page.class,
+                QueueInfo.class);
     }
 
     /** Lets up to {@link Page#MAX_ITEMS} failed events start again, with all their retries. */
@@ -150,7 +154,7 @@ public final class EventClient {
     /** Lists the schedules whose {@code GROUP/NAME} starts with the prefix. A page may be short. */
     public Page<ScheduleInfo> schedules(
             final String tenant, final String prefix, final String cursor, final int limit) {
-        return Cbor.readPage(
+        return Cbor.read(
                 ask(
                         Operation.SCHEDULES,
                         null,
@@ -162,6 +166,7 @@ public final class EventClient {
                         cursor,
                         "limit",
                         limit),
+                Page.class,
                 ScheduleInfo.class);
     }
 

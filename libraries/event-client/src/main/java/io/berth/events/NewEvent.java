@@ -3,6 +3,7 @@ package io.berth.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.control.Sha256;
+import io.berth.events.wire.Ranges;
 import io.berth.wire.TraceHeader;
 import java.time.Duration;
 import java.util.Objects;
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * @param traceId the function's {@code X-Amzn-Trace-Id}, or empty to start a trace.
  */
 public record NewEvent(UUID id, Target target, byte[] payload, long delayMs, String traceId) {
-    public static final int MAX_PAYLOAD = 1 << 20;
+    public static final int MAX_PAYLOAD = Ranges.MAX_PAYLOAD;
     public static final long MAX_DELAY_MS = TimeUnit.DAYS.toMillis(365);
 
     public NewEvent {

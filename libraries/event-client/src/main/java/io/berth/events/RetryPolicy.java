@@ -1,5 +1,7 @@
 package io.berth.events;
 
+import io.berth.events.wire.Ranges;
+
 /**
  * How often and how long an event is tried. Either value may be {@link #UNSET}.
  *

@@ -3,6 +3,7 @@ package io.berth.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
+import io.berth.events.wire.Ranges;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -1,5 +1,7 @@
 package io.berth.events;
 
+import io.berth.events.wire.Ranges;
+
 /**
  * The event store's replicated settings.
  *

@@ -1,6 +1,7 @@
 package io.berth.events;
 
 import io.berth.aws.Arn;
+import io.berth.events.wire.Ranges;
 import io.berth.wire.Qualifier;
 
 /**

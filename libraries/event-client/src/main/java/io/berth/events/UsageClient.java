@@ -34,7 +34,7 @@ public final class UsageClient {
         String cursor = "";
         do {
             final Page<UsageRow> page =
-                    Cbor.readPage(
+                    Cbor.read(
                             store.ask(
                                     Operation.USAGE,
                                     null,
@@ -46,6 +46,7 @@ public final class UsageClient {
                                     toMs,
                                     "cursor",
                                     cursor),
+                            Page.class,
                             UsageRow.class);
             page.items().forEach(rows);
             cursor = page.next();

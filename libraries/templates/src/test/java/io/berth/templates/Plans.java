@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads templates from text, and shortens plans to lines that tests can compare. */
-final class Plans {
+public final class Plans {
     /** The start of a template, up to the further properties of the function {@code Fn}. */
-    static final String FUNCTION =
+    public static final String FUNCTION =
             """
             Resources:
               Fn:
@@ -24,7 +24,7 @@ final class Plans {
 
     private Plans() {}
 
-    static Inputs inputs(final String name, final String... parameters) {
+    public static Inputs inputs(final String name, final String... parameters) {
         final Map<String, String> given = new HashMap<>();
         for (final String one : parameters) {
             given.put(one.split("=", 2)[0], one.split("=", 2)[1]);
@@ -53,7 +53,7 @@ final class Plans {
         return plan.missing().stream().map(MissingValue::name).toList();
     }
 
-    static List<String> omitted(final Application plan, final boolean matters) {
+    public static List<String> omitted(final Application plan, final boolean matters) {
         return plan.omissions().stream()
                 .filter(one -> one.matters() == matters)
                 .map(Omission::subject)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.routes.HttpRoute;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
+import io.berth.templates.project.Templates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,6 +21,7 @@ import io.berth.routes.HttpRoute;
 import io.berth.routes.IdentitySource;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
+import io.berth.templates.project.Templates;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

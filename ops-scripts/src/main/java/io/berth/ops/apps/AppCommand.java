@@ -2,9 +2,9 @@ package io.berth.ops.apps;
 
 import io.berth.deploy.AppCluster;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.command.ConnectOptions;
-import io.berth.ops.command.FunctionOptions;
-import io.berth.ops.command.ReportingCommand;
+import io.berth.ops.cli.ConnectOptions;
+import io.berth.ops.cli.FunctionOptions;
+import io.berth.ops.cli.ReportingCommand;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -7,7 +7,7 @@ import io.berth.config.TextFile;
 import io.berth.deploy.ReleaseFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import io.berth.text.PlainText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

@@ -1,9 +1,9 @@
 package io.berth.ops.apps;
 
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;
-import io.berth.templates.Templates;
+import io.berth.templates.project.Templates;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.berth.ops.cluster;
 
 import io.berth.cluster.NodeStorage;
+import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.CounterFile;
 import java.time.Instant;
 import java.util.List;

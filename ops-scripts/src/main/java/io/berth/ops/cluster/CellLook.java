@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.errors.Errors;
 import io.berth.ops.local.CounterFile;
+import io.berth.ops.local.NodeView;
 import io.berth.placement.view.CellOverview;
 import java.io.IOException;
 import java.time.Instant;

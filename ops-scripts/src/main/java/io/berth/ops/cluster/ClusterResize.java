@@ -4,7 +4,6 @@ import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.metrics.HttpAddress;
-import io.berth.node.member.Membership;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeStartException;
 import io.berth.ops.cell.AdminSession;
@@ -14,7 +13,10 @@ import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalEventStore;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeFiles;
 import io.berth.ops.local.ProcessSettings;
+import io.berth.ops.local.PropertiesFile;
+import io.berth.ops.local.ResizeFiles;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -35,10 +37,7 @@ import org.agrona.IoUtil;
  * continues when it is run again.
  */
 public final class ClusterResize {
-    private static final String TRANSFER = "resize";
-    private static final String LOCK = "resize.lock";
     private static final String SETTINGS = "node.properties";
-    private static final int MAX_NODES = 7;
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Path directory;
@@ -60,35 +59,12 @@ public final class ClusterResize {
         this.lines = lines;
     }
 
-    /** Throws if the cluster in this directory has an unfinished resize. */
-    public static void requireNone(final Path directory) {
-        if (ClusterDescription.isIn(directory.resolve(TRANSFER))) {
-            throw new UserError(
-                    "the cluster in %s is being resized. Finish that with 'berth cluster resize --nodes %s'"
-                            .formatted(directory, plannedNodes(directory)));
-        }
-    }
-
-    /** Deletes the files that resizes left behind. Called when the cluster is deleted. */
-    public static void deleteRemains(final Path directory) {
-        IoUtil.delete(directory.resolve(TRANSFER).toFile(), true);
-        IoUtil.delete(directory.resolve(LOCK).toFile(), true);
-        for (int node = 0; node < MAX_NODES; node++) {
-            for (final String prefix : List.of("node-", LocalEventStore.PREFIX)) {
-                final Path home = directory.resolve(prefix + node);
-                if (isRemovedNode(home)) {
-                    IoUtil.delete(home.toFile(), true);
-                }
-            }
-        }
-    }
-
     /** Resizes the cluster and starts it. Returns the report. */
     public Map<String, Object> run() {
         final int before;
         try (FileChannel lock =
                 FileChannel.open(
-                        directory.resolve(LOCK),
+                        directory.resolve(ResizeFiles.LOCK),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
@@ -118,7 +94,7 @@ public final class ClusterResize {
 
     /** Returns the previous number of nodes. */
     private int resize() throws IOException {
-        final Path transferDir = directory.resolve(TRANSFER);
+        final Path transferDir = directory.resolve(ResizeFiles.TRANSFER);
         final LocalCluster former = LocalCluster.open(directory).keyFile(keyFile);
         if (!ClusterDescription.isIn(transferDir)) {
             if (former.nodes().size() == nodes
@@ -126,11 +102,11 @@ public final class ClusterResize {
                 return nodes;
             }
             plan(former);
-        } else if (plannedNodes(directory) != nodes
+        } else if (ResizeFiles.plannedNodes(directory) != nodes
                 || eventMembers != null
                         && eventMembers
                                 != ClusterDescription.read(transferDir).eventPorts().size()) {
-            requireNone(directory);
+            ResizeFiles.requireNone(directory);
         }
         former.stop();
         final ClusterDescription plan = ClusterDescription.read(transferDir);
@@ -200,7 +176,7 @@ public final class ClusterResize {
     /** Throws unless all of a Raft group is running, and the directories to add are free. */
     private void requireReady(final List<LocalProcess> group, final String prefix, final int size) {
         for (int id = group.size(); id < size; id++) {
-            if (!isRemovedNode(directory.resolve(prefix + id))) {
+            if (!ResizeFiles.isRemovedNode(directory.resolve(prefix + id))) {
                 ClusterDescription.requireNothingOf(directory, List.of(prefix + id));
             }
         }
@@ -228,9 +204,9 @@ public final class ClusterResize {
                 member.sync();
             }
         }
-        final Path transferDir = directory.resolve(TRANSFER);
+        final Path transferDir = directory.resolve(ResizeFiles.TRANSFER);
         if (Files.exists(transferDir) && !isLeftOver(transferDir)) {
-            ClusterDescription.requireNothingOf(directory, List.of(TRANSFER));
+            ClusterDescription.requireNothingOf(directory, List.of(ResizeFiles.TRANSFER));
         }
         IoUtil.delete(transferDir.toFile(), false);
         Files.createDirectories(transferDir);
@@ -316,13 +292,5 @@ public final class ClusterResize {
                 throw new Failure(Digests.describe(cluster.views()) + "; " + otherwise);
             }
         }
-    }
-
-    private static boolean isRemovedNode(final Path home) {
-        return Files.exists(home.resolve("data").resolve(Membership.RESIZE_LOCK));
-    }
-
-    private static int plannedNodes(final Path directory) {
-        return ClusterDescription.read(directory.resolve(TRANSFER)).nodePorts().size();
     }
 }

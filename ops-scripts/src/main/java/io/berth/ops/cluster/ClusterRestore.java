@@ -7,6 +7,7 @@ import io.berth.errors.UserError;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.berth.ops.cluster;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,8 @@ import io.berth.events.EventStoreException;
 import io.berth.events.StoreInfo;
 import io.berth.events.state.StoredFormat;
 import io.berth.ops.events.EventReports;
+import io.berth.ops.local.ClusterNodes;
+import io.berth.ops.local.NodeView;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.berth.ops.cluster;
 
+import io.berth.ops.local.NodeView;
 import io.berth.placement.state.FeatureLevel;
 import java.util.List;
 

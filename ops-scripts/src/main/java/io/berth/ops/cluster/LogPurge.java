@@ -2,6 +2,8 @@ package io.berth.ops.cluster;
 
 import io.berth.errors.Failure;
 import io.berth.node.storage.NodeLog;
+import io.berth.ops.local.ClusterNodes;
+import io.berth.ops.local.NodeView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -13,6 +13,7 @@ import io.berth.node.member.NodeStartException;
 import io.berth.node.member.SkipProperty;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.install.MemberSettings;
+import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,6 +12,8 @@ import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.cluster.ResizeTransfer.Part;
+import io.berth.ops.local.NodeFiles;
+import io.berth.ops.local.PropertiesFile;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,8 @@ import io.berth.code.CodeStore;
 import io.berth.errors.UserError;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.storage.EpochFiles;
+import io.berth.ops.local.NodeFiles;
+import io.berth.ops.local.PropertiesFile;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;

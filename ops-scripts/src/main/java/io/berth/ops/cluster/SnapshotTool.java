@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import io.aeron.AeronCounters;
 import io.berth.errors.Failure;
+import io.berth.ops.local.ClusterNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

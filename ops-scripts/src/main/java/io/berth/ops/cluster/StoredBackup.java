@@ -13,6 +13,7 @@ import io.berth.node.storage.BackupChecksums;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.Checkpoints;
 import io.berth.node.storage.EpochFiles;
+import io.berth.ops.local.NodeFiles;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.berth.ops.code;
 import io.berth.catalog.DeclaredOptions;
 import io.berth.code.LogSettings;
 import io.berth.errors.UserError;
-import io.berth.ops.command.MegabytesConverter;
+import io.berth.ops.cli.MegabytesConverter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -2,6 +2,8 @@ package io.berth.ops.command;
 
 import io.berth.catalog.Catalog;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.ConnectOptions;
+import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.ReportText;
 import java.util.Map;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,12 @@
 package io.berth.ops.command;
 
 import io.berth.errors.Failure;
-import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.ReportingCommand;
+import io.berth.ops.cli.Subcommands;
 import io.berth.ops.cluster.ClusterBackup;
-import io.berth.ops.cluster.ClusterNodes;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.EpochTool;
 import io.berth.ops.cluster.EventRestore;
@@ -14,6 +16,7 @@ import io.berth.ops.cluster.RollingRestart;
 import io.berth.ops.cluster.SkipEntryTool;
 import io.berth.ops.cluster.SnapshotTool;
 import io.berth.ops.cluster.StatusTool;
+import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalEventStore;

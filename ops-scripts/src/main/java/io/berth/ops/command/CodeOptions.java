@@ -6,6 +6,7 @@ import io.berth.catalog.FunctionDefinition;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
 import io.berth.deploy.Step;
+import io.berth.ops.cli.Checks;
 import io.berth.ops.code.EnvFile;
 import io.berth.ops.code.SandboxFlags;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.ops.cli.WritingCommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

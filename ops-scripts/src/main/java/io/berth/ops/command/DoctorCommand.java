@@ -9,6 +9,8 @@ import io.berth.node.group.NodeNeeds;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.doctor.Doctor;
 import io.berth.ops.doctor.DoctorReport;
 import io.berth.ops.doctor.EventStoreChecks;

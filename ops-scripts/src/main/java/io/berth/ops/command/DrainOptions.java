@@ -1,9 +1,10 @@
 package io.berth.ops.command;
 
 import io.berth.client.WorkerInfo;
-import io.berth.ops.Output;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.DrainWatch;
+import io.berth.ops.cli.DurationConverter;
+import io.berth.ops.cli.Output;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -5,6 +5,7 @@ import io.berth.client.ExplainedCall;
 import io.berth.client.explain.CallStory;
 import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Names;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.text.PlainText;

@@ -8,11 +8,16 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.metrics.HttpAddress;
-import io.berth.ops.ExpiryConverter;
-import io.berth.ops.Subcommands;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ExpiryConverter;
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.Names;
+import io.berth.ops.cli.Subcommands;
+import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.local.LocalFrontEnds;
+import io.berth.ops.setup.SetUpCommand;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +62,7 @@ public final class FrontEndCommand {
         }
 
         @Override
-        void setUp(final HostSettings settings) throws IOException {
+        protected void setUp(final HostSettings settings) throws IOException {
             final List<HostAddress> nodes = HostAddress.parseAll("--nodes", addresses, NODE_PORT);
             final String ingress =
                     settings.set(FrontEndSettings.INGRESS, HostAddress.join(nodes), null);

@@ -5,6 +5,8 @@ import io.berth.catalog.Catalog;
 import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.FunctionSettings;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.FunctionOptions;
 import io.berth.wire.TraceHeader;
 import java.util.Locale;
 import java.util.Map;

@@ -4,6 +4,8 @@ import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.output.Choices;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxKind;

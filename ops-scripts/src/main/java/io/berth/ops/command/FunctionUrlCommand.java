@@ -2,6 +2,9 @@ package io.berth.ops.command;
 
 import io.berth.aws.FunctionName;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.FunctionOptions;
+import io.berth.ops.cli.HostOptions;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -6,6 +6,8 @@ import io.berth.errors.UserError;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeStartException;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.local.LocalFrontEnds;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.KeyRole;

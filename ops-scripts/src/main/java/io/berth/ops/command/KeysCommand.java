@@ -1,7 +1,9 @@
 package io.berth.ops.command;
 
 import io.berth.errors.UserError;
-import io.berth.ops.Subcommands;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.Subcommands;
+import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.local.KeyFiles;
 import java.nio.file.Path;
 import java.util.List;

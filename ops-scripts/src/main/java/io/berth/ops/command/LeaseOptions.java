@@ -2,6 +2,7 @@ package io.berth.ops.command;
 
 import io.berth.client.PolicyInfo;
 import io.berth.errors.Failure;
+import io.berth.ops.cli.Checks;
 import io.berth.text.PlainText;
 import java.time.Duration;
 import picocli.CommandLine.Option;

@@ -1,8 +1,10 @@
 package io.berth.ops.command;
 
-import io.berth.ops.Output;
+import io.berth.ops.cli.ConnectOptions;
+import io.berth.ops.cli.Output;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.setup.SetUpCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,9 +2,13 @@ package io.berth.ops.command;
 
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.ops.Subcommands;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.Subcommands;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
+import io.berth.ops.setup.EventsInitCommand;
+import io.berth.ops.setup.SetUpCommand;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;
@@ -69,7 +73,7 @@ public final class NodeCommand {
         }
 
         @Override
-        void setUp(final HostSettings settings) throws IOException {
+        protected void setUp(final HostSettings settings) throws IOException {
             final List<HostAddress> nodes = HostAddress.parseAll("--nodes", addresses, NODE_PORT);
             Checks.check(
                     nodes.stream().flatMap(node -> ports(node).stream()).distinct().count()

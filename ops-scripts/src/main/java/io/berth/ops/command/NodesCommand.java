@@ -1,6 +1,8 @@
 package io.berth.ops.command;
 
-import io.berth.ops.cluster.ClusterNodes;
+import io.berth.ops.cli.ConnectOptions;
+import io.berth.ops.cli.ReportingCommand;
+import io.berth.ops.local.ClusterNodes;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.ops.cli.Checks;
 import io.berth.wire.PayloadLimits;
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -2,6 +2,8 @@ package io.berth.ops.command;
 
 import io.berth.client.PolicySettings;
 import io.berth.errors.UserError;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.output.Choices;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;

@@ -1,9 +1,12 @@
 package io.berth.ops.command;
 
 import io.berth.errors.UserError;
-import io.berth.ops.cluster.ClusterResize;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ConnectOptions;
+import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.cluster.NodeHost;
 import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.ResizeFiles;
 import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
@@ -47,7 +50,7 @@ abstract class RecoveryCommand extends ReportingCommand {
     /** Returns the local cluster. Throws if the cluster is remote or is being resized. */
     final LocalCluster localCluster() {
         final LocalCluster cluster = anyLocalCluster();
-        ClusterResize.requireNone(cluster.directory());
+        ResizeFiles.requireNone(cluster.directory());
         return cluster;
     }
 

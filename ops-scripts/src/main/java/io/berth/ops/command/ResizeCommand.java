@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.ops.cli.Checks;
 import io.berth.ops.cluster.ClusterResize;
 import io.berth.ops.cluster.NodeHost;
 import java.nio.file.Path;

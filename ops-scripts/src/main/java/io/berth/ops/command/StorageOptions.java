@@ -2,6 +2,9 @@ package io.berth.ops.command;
 
 import io.berth.client.StorageSettings;
 import io.berth.errors.Failure;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.DurationConverter;
+import io.berth.ops.cli.MegabytesConverter;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 

@@ -2,9 +2,13 @@ package io.berth.ops.command;
 
 import io.berth.client.TenantInfo;
 import io.berth.client.TenantQuotas;
-import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.MegabytesConverter;
+import io.berth.ops.cli.Names;
+import io.berth.ops.cli.Subcommands;
 import io.berth.ops.output.TextTable;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,8 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionVersions;
 import io.berth.errors.Failure;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;

@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.client.FunctionVersions;
+import io.berth.ops.cli.Checks;
 import io.berth.wire.Drafts;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;

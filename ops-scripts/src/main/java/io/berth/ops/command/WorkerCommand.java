@@ -4,10 +4,15 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
-import io.berth.ops.Subcommands;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.MegabytesConverter;
+import io.berth.ops.cli.Subcommands;
+import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
+import io.berth.ops.setup.SetUpCommand;
 import io.berth.wire.Identity;
 import io.berth.wire.NodeProof;
 import io.berth.worker.WorkerContext;
@@ -93,7 +98,7 @@ public final class WorkerCommand {
         }
 
         @Override
-        void setUp(final HostSettings settings) throws IOException {
+        protected void setUp(final HostSettings settings) throws IOException {
             final List<HostAddress> nodes = HostAddress.parseAll("--nodes", addresses, NODE_PORT);
             final String ingress = HostAddress.join(nodes);
             final String known = address == null ? settings.stored(ENDPOINT) : address;

@@ -1,9 +1,11 @@
 package io.berth.ops.command;
 
-import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
 import io.berth.ops.cell.Reports;
 import io.berth.ops.cell.WorkerList;
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.Names;
+import io.berth.ops.cli.Subcommands;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -1,7 +1,9 @@
 package io.berth.ops.command;
 
-import io.berth.ops.Subcommands;
 import io.berth.ops.cell.AdminSession;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.HelpCommand;
+import io.berth.ops.cli.Subcommands;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

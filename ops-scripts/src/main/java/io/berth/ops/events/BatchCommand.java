@@ -8,7 +8,7 @@ import io.berth.events.Outcome;
 import io.berth.events.Page;
 import io.berth.events.QueueInfo;
 import io.berth.events.Target;
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.berth.config.TextFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.events.Broker;
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;

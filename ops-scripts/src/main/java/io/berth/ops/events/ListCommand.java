@@ -6,7 +6,7 @@ import io.berth.events.Page;
 import io.berth.events.QueueInfo;
 import io.berth.events.StoreInfo;
 import io.berth.events.Target;
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.TextTable;
 import io.berth.text.PlainText;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.events.Schedule;
 import io.berth.events.Target;
-import io.berth.ops.ExpiryConverter;
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.InputFile;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ExpiryConverter;
+import io.berth.ops.cli.InputFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 import picocli.CommandLine.ITypeConverter;

@@ -2,8 +2,8 @@ package io.berth.ops.events;
 
 import io.berth.events.QueueInfo;
 import io.berth.events.Target;
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.FunctionOptions;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.FunctionOptions;
 import io.berth.text.PlainText;
 import java.util.List;
 import java.util.UUID;

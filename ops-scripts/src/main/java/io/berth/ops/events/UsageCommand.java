@@ -2,8 +2,8 @@ package io.berth.ops.events;
 
 import io.berth.events.usage.UsageGap;
 import io.berth.events.usage.UsageRow;
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.TimeConverter;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.TimeConverter;
 import io.berth.text.PlainText;
 import java.time.Duration;
 import java.time.Instant;

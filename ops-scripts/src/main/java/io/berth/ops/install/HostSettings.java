@@ -3,7 +3,7 @@ package io.berth.ops.install;
 import io.berth.config.ProcessProperties;
 import io.berth.config.TextFile;
 import io.berth.errors.UserError;
-import io.berth.ops.cluster.PropertiesFile;
+import io.berth.ops.local.PropertiesFile;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
 import io.berth.text.PlainText;

@@ -6,7 +6,7 @@ import io.berth.config.ProcessProperties;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.ops.command.WritingCommand;
+import io.berth.ops.cli.WritingCommand;
 import io.berth.worker.runtime.DefaultLayers;
 import io.berth.worker.runtime.Offer;
 import io.berth.worker.runtime.RuntimeSettings;

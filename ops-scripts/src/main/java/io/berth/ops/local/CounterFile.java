@@ -82,7 +82,7 @@ public record CounterFile(
     }
 
     /** Maps the CnC file. Returns null if it is missing, incomplete or of another version. */
-    static MappedByteBuffer map(final Path aeronDirectory) {
+    public static MappedByteBuffer map(final Path aeronDirectory) {
         final Path file = aeronDirectory.resolve(CncFileDescriptor.CNC_FILE);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             if (channel.size() < CncFileDescriptor.META_DATA_LENGTH) {
@@ -102,7 +102,7 @@ public record CounterFile(
         return null;
     }
 
-    static CountersReader counters(final ByteBuffer mapped) {
+    public static CountersReader counters(final ByteBuffer mapped) {
         final DirectBuffer metaData = CncFileDescriptor.createMetaDataBuffer(mapped);
         return new CountersReader(
                 new UnsafeBuffer(CncFileDescriptor.createCountersMetaDataBuffer(mapped, metaData)),

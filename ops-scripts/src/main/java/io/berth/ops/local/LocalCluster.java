@@ -8,11 +8,6 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.node.control.LocalControl;
 import io.berth.node.control.NodeControl;
-import io.berth.ops.cluster.ClusterNodes;
-import io.berth.ops.cluster.ClusterResize;
-import io.berth.ops.cluster.NodeFiles;
-import io.berth.ops.cluster.NodeView;
-import io.berth.ops.cluster.PropertiesFile;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
@@ -114,7 +109,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
      */
     public static LocalCluster create(final LocalClusterContext context) {
         if (context.directory() != null && ClusterDescription.isIn(context.directory())) {
-            ClusterResize.requireNone(context.directory());
+            ResizeFiles.requireNone(context.directory());
             context.takeUp(ClusterDescription.read(context.directory()));
         }
         context.conclude();
@@ -531,7 +526,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
             }
             FileTrees.delete(directory.resolve("keys"));
             FileTrees.delete(directory.resolve("history"));
-            ClusterResize.deleteRemains(directory);
+            ResizeFiles.deleteRemains(directory);
             if (temporary) {
                 // Drills and benchmarks also write their functions' code there.
                 FileTrees.delete(directory);

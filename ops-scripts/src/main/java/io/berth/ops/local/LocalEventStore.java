@@ -5,8 +5,6 @@ import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
-import io.berth.ops.cluster.NodeFiles;
-import io.berth.ops.cluster.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -13,7 +13,6 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.trace.TraceSettings;
 import io.berth.metrics.HttpAddress;
-import io.berth.ops.cluster.PropertiesFile;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,6 @@ import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
 import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cluster.PropertiesFile;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;

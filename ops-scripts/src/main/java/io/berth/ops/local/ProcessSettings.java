@@ -2,7 +2,6 @@ package io.berth.ops.local;
 
 import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;
-import io.berth.ops.cluster.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

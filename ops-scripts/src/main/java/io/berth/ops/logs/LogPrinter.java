@@ -4,7 +4,7 @@ import io.berth.config.ProcessLog;
 import io.berth.logs.LogLine;
 import io.berth.logs.LogPage;
 import io.berth.logs.LogText;
-import io.berth.ops.Output;
+import io.berth.ops.cli.Output;
 import io.berth.text.PlainText;
 import java.time.Instant;
 import java.util.Set;

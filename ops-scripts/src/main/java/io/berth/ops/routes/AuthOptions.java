@@ -1,8 +1,8 @@
 package io.berth.ops.routes;
 
 import io.berth.errors.UserError;
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.DurationConverter;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.DurationConverter;
 import io.berth.routes.Authorizer;
 import io.berth.routes.IdentitySource;
 import io.berth.routes.PayloadFormat;

@@ -1,7 +1,7 @@
 package io.berth.ops.routes;
 
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.DurationConverter;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.DurationConverter;
 import io.berth.routes.Cors;
 import io.berth.routes.HttpRoute;
 import java.time.Duration;

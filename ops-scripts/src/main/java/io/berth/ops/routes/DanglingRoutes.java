@@ -3,7 +3,7 @@ package io.berth.ops.routes;
 import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.ops.Output;
+import io.berth.ops.cli.Output;
 import io.berth.routes.Site;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.berth.ops.routes;
 
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.ops.Output;
+import io.berth.ops.cli.Output;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;

@@ -1,8 +1,8 @@
 package io.berth.ops.routes;
 
 import io.berth.errors.Failure;
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.FunctionOptions;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.FunctionOptions;
 import io.berth.routes.Site;
 import java.util.Locale;
 

@@ -11,7 +11,7 @@ import io.berth.deploy.ReleaseFile;
 import io.berth.ops.BerthCommand;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;
-import io.berth.templates.Templates;
+import io.berth.templates.project.Templates;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

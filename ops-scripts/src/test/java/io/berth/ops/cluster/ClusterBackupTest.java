@@ -12,6 +12,7 @@ import io.berth.errors.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.DigestMarkInfo;
+import io.berth.ops.local.NodeView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

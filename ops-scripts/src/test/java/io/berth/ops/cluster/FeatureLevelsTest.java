@@ -2,6 +2,7 @@ package io.berth.ops.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.berth.ops.local.NodeView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

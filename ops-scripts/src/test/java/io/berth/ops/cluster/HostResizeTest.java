@@ -21,6 +21,7 @@ import io.berth.node.member.Membership;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
 import io.berth.ops.BerthCommand;
+import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -12,6 +12,7 @@ import io.berth.node.member.NodeLocks;
 import io.berth.node.member.SkipProperty;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.BerthCommand;
+import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

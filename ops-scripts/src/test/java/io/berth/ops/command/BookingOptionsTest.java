@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.berth.client.PolicyInfo;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.ops.cli.DurationConverter;
 import io.berth.schemas.protocol.BookingMode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.catalog.SiteCatalog;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.ops.Output;
+import io.berth.ops.cli.Output;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.control.activity.CallStats;
 import io.berth.control.activity.VersionActivity;
 import io.berth.ops.cluster.CellLook;
-import io.berth.ops.cluster.NodeView;
+import io.berth.ops.local.NodeView;
 import io.berth.placement.view.CellOverview;
 import io.berth.placement.view.CellOverview.FleetLoad;
 import io.berth.placement.view.CellOverview.WorkerUse;

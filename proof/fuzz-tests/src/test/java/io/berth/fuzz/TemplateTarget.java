@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.templates.Inputs;
 import io.berth.templates.TemplateException;
-import io.berth.templates.Templates;
+import io.berth.templates.project.Templates;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

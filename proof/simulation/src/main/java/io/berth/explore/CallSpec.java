@@ -1,6 +1,6 @@
 package io.berth.explore;
 
-import io.berth.simulation.Transfer;
+import io.berth.simulation.model.Transfer;
 
 /**
  * A call that a client will make.

@@ -233,7 +233,7 @@ public final class Explorer {
     }
 
     static String reasonOf(final Throwable failure) {
-        return failure instanceof io.berth.simulation.check.CheckFailure
+        return failure instanceof io.berth.simulation.model.CheckFailure
                 ? failure.getMessage()
                 : failure
                         + " at "

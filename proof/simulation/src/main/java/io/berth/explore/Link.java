@@ -1,6 +1,6 @@
 package io.berth.explore;
 
-import io.berth.simulation.Call;
+import io.berth.simulation.model.Call;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.berth.explore;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.StateView;
 import java.util.List;
 

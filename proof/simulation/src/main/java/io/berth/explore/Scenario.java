@@ -1,6 +1,6 @@
 package io.berth.explore;
 
-import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.MS;
 
 import io.berth.placement.state.CellSettings;
 import java.util.ArrayList;

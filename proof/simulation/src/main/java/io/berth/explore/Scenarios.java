@@ -1,8 +1,8 @@
 package io.berth.explore;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
-import io.berth.simulation.Transfer;
+import io.berth.simulation.model.Transfer;
 import io.berth.wire.PayloadLimits;
 import java.util.List;
 

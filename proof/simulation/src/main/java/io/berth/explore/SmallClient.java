@@ -1,15 +1,15 @@
 package io.berth.explore;
 
-import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.MS;
 
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
-import io.berth.simulation.SimulatedCall;
 import io.berth.simulation.TransferringClient;
 import io.berth.simulation.Wire;
+import io.berth.simulation.model.SimulatedCall;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,14 +1,14 @@
 package io.berth.explore;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.simulation.Call;
 import io.berth.simulation.CallRecorder;
 import io.berth.simulation.RecordedHeart;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.HeartView;
 import io.berth.simulation.view.StateView;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.berth.explore;
 
-import io.berth.simulation.SandboxRun;
 import io.berth.simulation.WorkerSandboxes;
+import io.berth.simulation.model.SandboxRun;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.berth.explore;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
-import io.berth.simulation.RunningWorker;
-import io.berth.simulation.SandboxRun;
 import io.berth.simulation.Wire;
 import io.berth.simulation.WorkerSandboxes;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RunningWorker;
+import io.berth.simulation.model.SandboxRun;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.WorkerOutput;
 import io.berth.worker.protocol.WorkerProtocol;

@@ -1,20 +1,20 @@
 package io.berth.explore;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.SandboxRun;
-import io.berth.simulation.SimulatedCall;
 import io.berth.simulation.Tampering;
 import io.berth.simulation.Wire;
 import io.berth.simulation.WorkerSandboxes;
 import io.berth.simulation.check.CellChecker;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SandboxRun;
+import io.berth.simulation.model.SimulatedCall;
 import io.berth.simulation.view.StateView;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.model.Call;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

@@ -1,6 +1,9 @@
 package io.berth.simulation;
 
 import io.berth.placement.message.OperatorRequests;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.LoadEvent;
+import io.berth.simulation.model.SandboxRun;
 import io.berth.simulation.view.StateView;
 import io.berth.wire.BookingMark;
 import java.util.EnumMap;

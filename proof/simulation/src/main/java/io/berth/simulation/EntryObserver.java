@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.model.Call;
 import io.berth.simulation.view.StateView;
 import java.util.List;
 

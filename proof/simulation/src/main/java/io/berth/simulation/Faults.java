@@ -1,7 +1,10 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
+
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.VirtualTime;
 
 /** Injects faults into leaders, clocks, processes and connections. */
 final class Faults {

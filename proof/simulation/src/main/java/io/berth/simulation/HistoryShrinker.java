@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,10 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.simulation.SimulatedMeter.Mode;
+import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.workload.FunctionHabits.Habit;
 import java.util.Objects;
 

@@ -1,8 +1,10 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.VirtualTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

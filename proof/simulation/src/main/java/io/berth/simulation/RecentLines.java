@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.model.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

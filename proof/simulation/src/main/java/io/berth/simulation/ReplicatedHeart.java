@@ -1,7 +1,9 @@
 package io.berth.simulation;
 
 import io.berth.demand.DemandBoard;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.view.HeartView;
 import io.berth.simulation.view.StateView;
 import java.util.ArrayDeque;

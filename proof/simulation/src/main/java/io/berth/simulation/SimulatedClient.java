@@ -1,7 +1,7 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
@@ -9,6 +9,12 @@ import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.LoadEvent;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.Transfer;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.worker.history.History;
 import io.berth.worker.history.SourceKind;
 import java.util.ArrayList;
@@ -83,7 +89,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
             pause(act, call);
         }
         request.reset()
-                .functionHandle(protocol.function(World.tenantOf(function), function))
+                .functionHandle(protocol.function(FunctionCatalog.tenantOf(function), function))
                 .payloadLength(call.transfer.payloadLength())
                 .wantsStream(call.transfer.isStream())
                 .deadlineNs(deadlineNs)

@@ -1,13 +1,15 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
-import io.berth.simulation.check.LoadChecker;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

@@ -1,5 +1,7 @@
 package io.berth.simulation;
 
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

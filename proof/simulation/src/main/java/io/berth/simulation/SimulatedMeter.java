@@ -1,7 +1,8 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.MS;
 
+import io.berth.simulation.model.SimulationRandom;
 import io.berth.worker.protocol.LoadListener;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
@@ -39,6 +39,9 @@ import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.HandoverStep;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.simulation.workload.Mix;
 import io.berth.simulation.workload.Workload;
 import io.berth.wire.PayloadLimits;
@@ -137,7 +140,12 @@ final class SimulatedOperator extends SimulatedProcess {
         say(
                 (session, id) ->
                         new Handover(
-                                session, id, World.tenantOf(function), function, step, sandboxes));
+                                session,
+                                id,
+                                FunctionCatalog.tenantOf(function),
+                                function,
+                                step,
+                                sandboxes));
     }
 
     private void actOnBookings(final int act, final SimulationRandom random) {
@@ -151,7 +159,11 @@ final class SimulatedOperator extends SimulatedProcess {
                             log.receive(
                                     0,
                                     new SetBookings(
-                                            session, id, World.tenantOf(name), name, mode)));
+                                            session,
+                                            id,
+                                            FunctionCatalog.tenantOf(name),
+                                            name,
+                                            mode)));
         } else if (act < 35) {
             final long leaseNs =
                     random.perMille(400) ? cell().leaseNs() : random.between(SECOND, 32 * SECOND);
@@ -182,7 +194,7 @@ final class SimulatedOperator extends SimulatedProcess {
                                     new DeleteFunction(
                                             session().id,
                                             ++correlationId,
-                                            World.tenantOf(name),
+                                            FunctionCatalog.tenantOf(name),
                                             name)));
         } else if (act < 65) {
             setTenant("t" + random.below(FunctionCatalog.TENANTS));
@@ -270,7 +282,8 @@ final class SimulatedOperator extends SimulatedProcess {
                     log ->
                             log.receive(
                                     0,
-                                    new DescribeFunction(session, id, World.tenantOf(name), name)));
+                                    new DescribeFunction(
+                                            session, id, FunctionCatalog.tenantOf(name), name)));
         } else if (act < 78) {
             send(log -> log.receive(0, new ListTenants(session, id, random.below(3))));
         } else if (act < 80) {
@@ -316,7 +329,7 @@ final class SimulatedOperator extends SimulatedProcess {
                                 new SetPerSandbox(
                                         session().id,
                                         ++correlationId,
-                                        World.tenantOf(name),
+                                        FunctionCatalog.tenantOf(name),
                                         name,
                                         calls)));
     }

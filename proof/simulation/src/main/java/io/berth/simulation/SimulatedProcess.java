@@ -1,10 +1,13 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.schemas.protocol.PeerVersionDecoder;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.VirtualTime;
 import io.berth.wire.Downgrade;
 import java.util.ArrayDeque;
 import java.util.Deque;

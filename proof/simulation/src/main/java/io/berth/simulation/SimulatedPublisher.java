@@ -11,6 +11,9 @@ import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.placement.message.VersionMessages.ListVersions;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.HandoverStep;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.HashMap;
@@ -64,7 +67,8 @@ final class SimulatedPublisher {
         world.operator.say(
                 (session, id) -> {
                     asked.put(id, question);
-                    return new ListVersions(session, id, 0, World.tenantOf(function), function);
+                    return new ListVersions(
+                            session, id, 0, FunctionCatalog.tenantOf(function), function);
                 });
     }
 
@@ -104,7 +108,7 @@ final class SimulatedPublisher {
                         : new Route(
                                 version, any(items, act).route().version(), act.below(Route.ALL)),
                 act.below(3),
-                World.tenantOf(question.function),
+                FunctionCatalog.tenantOf(question.function),
                 question.function,
                 isOfAlias ? "a" + act.below(2) : "",
                 guard);

@@ -1,11 +1,14 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.MS;
 
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SandboxRun;
+import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.workload.FunctionHabits.Habit;
+import io.berth.simulation.workload.RunScript;
 import io.berth.wire.PayloadLimits;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,5 +1,8 @@
 package io.berth.simulation;
 
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.SimulationRandom;
+
 /**
  * A cluster session as its two ends see it. Ingress and egress are ordered. Around a leader change
  * messages are silently lost, and the old leader's messages may arrive late with its term.

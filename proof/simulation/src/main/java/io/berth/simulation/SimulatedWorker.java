@@ -1,11 +1,15 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.history.HistoryFeed;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.RunningWorker;
+import io.berth.simulation.model.SandboxRun;
+import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.workload.Workload;
 import io.berth.wire.BookingMark;
 import io.berth.worker.WorkerRecorder;

@@ -1,14 +1,15 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.check.CallChecker;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.StateView;
+import io.berth.simulation.workload.BadStarts;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
 import java.util.List;
 
 /** A failed seed: the violation, the entry at which it occurred and the last trace lines. */

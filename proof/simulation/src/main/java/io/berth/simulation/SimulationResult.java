@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.model.LoadEvent;
 import java.util.Map;
 
 /**

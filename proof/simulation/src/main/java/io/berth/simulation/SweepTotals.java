@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import io.berth.simulation.model.LoadEvent;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;

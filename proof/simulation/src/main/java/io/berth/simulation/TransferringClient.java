@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.Placement;
+import io.berth.simulation.model.SimulatedCall;
 import org.agrona.DirectBuffer;
 
 /** A client that makes {@link SimulatedCall}s and assumes that all workers accept chunks. */

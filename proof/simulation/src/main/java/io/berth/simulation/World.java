@@ -1,8 +1,11 @@
 package io.berth.simulation;
 
 import io.berth.schemas.protocol.PeerVersionDecoder;
-import io.berth.simulation.check.Checker;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.VirtualTime;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.simulation.workload.FunctionHabits;
+import io.berth.simulation.workload.RunScript;
 import io.berth.simulation.workload.SaturatedWorkload;
 import io.berth.simulation.workload.Workload;
 import java.util.ArrayList;
@@ -54,7 +57,7 @@ public final class World {
         wire = new Wire(random("keys")::nextLong, settings.workers(), tampering);
         cluster = new SimulatedCluster(this);
         payloads = new PayloadNetwork(this);
-        habits = new FunctionHabits(this);
+        habits = new FunctionHabits(settings.isSaturated(), random("habits"), functions);
         workload =
                 settings.isSaturated()
                         ? new SaturatedWorkload(random("workload"))
@@ -92,10 +95,6 @@ public final class World {
             return 2;
         }
         return settings.cpus() && release.below(3) == 0 ? 3 : PeerVersionDecoder.SCHEMA_VERSION;
-    }
-
-    public static String tenantOf(final String function) {
-        return FunctionCatalog.tenantOf(function);
     }
 
     long nextCallNumber() {

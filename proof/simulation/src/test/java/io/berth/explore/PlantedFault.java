@@ -6,10 +6,10 @@ import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
-import io.berth.simulation.Call;
 import io.berth.simulation.CallRecorder;
 import io.berth.simulation.Messages;
 import io.berth.simulation.Tampering;
+import io.berth.simulation.model.Call;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,11 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.Placement;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SimulatedCall;
 import io.berth.wire.BookingMark;
 import java.util.Map;
 import java.util.TreeMap;

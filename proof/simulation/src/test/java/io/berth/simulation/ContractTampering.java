@@ -5,6 +5,7 @@ import io.berth.placement.message.OperatorRequests.RestoreZone;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
+import io.berth.simulation.model.Call;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

@@ -3,14 +3,16 @@ package io.berth.simulation;
 import static io.berth.simulation.LoadScene.FUNCTION;
 import static io.berth.simulation.LoadScene.OTHER;
 import static io.berth.simulation.LoadScene.expect;
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.message.OperatorRequests;
 import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.HandoverStep;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.wire.Route;
 import java.util.Map;
 import java.util.Set;
@@ -335,7 +337,7 @@ final class DemandScenarios {
                                 action,
                                 Route.to(version),
                                 0,
-                                World.tenantOf(FUNCTION),
+                                FunctionCatalog.tenantOf(FUNCTION),
                                 FUNCTION,
                                 alias,
                                 new Guard(session, id, functionId, revision, "")));

@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
@@ -16,6 +16,8 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.simulation.check.KnownFleet;
 import io.berth.simulation.check.KnownLimits;
+import io.berth.simulation.check.Step;
+import io.berth.simulation.model.Call;
 import io.berth.simulation.view.HeldSlot;
 import io.berth.simulation.view.LiveLoad;
 import io.berth.simulation.view.LiveSandbox;

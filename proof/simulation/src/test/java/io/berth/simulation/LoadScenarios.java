@@ -3,10 +3,14 @@ package io.berth.simulation;
 import static io.berth.simulation.LoadScene.FUNCTION;
 import static io.berth.simulation.LoadScene.OTHER;
 import static io.berth.simulation.LoadScene.expect;
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.simulation.model.LoadEvent;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.workload.RunScript;
 import io.berth.worker.protocol.LoadListener;
 import java.util.List;
 import java.util.Map;
@@ -270,7 +274,7 @@ final class LoadScenarios {
         scene.world.script =
                 new RunScript() {
                     @Override
-                    Start start(
+                    public Start start(
                             final SimulationRandom random,
                             final String worker,
                             final String function) {
@@ -278,12 +282,12 @@ final class LoadScenarios {
                     }
 
                     @Override
-                    long startUpNs(final SimulationRandom random, final long expectedNs) {
+                    public long startUpNs(final SimulationRandom random, final long expectedNs) {
                         return 1_500 * MS;
                     }
 
                     @Override
-                    int startComputing(final SimulationRandom random) {
+                    public int startComputing(final SimulationRandom random) {
                         return 0;
                     }
                 };

@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.simulation.model.LoadEvent;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -1,12 +1,15 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.LoadEvent;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.simulation.workload.FunctionHabits.Habit;
 import io.berth.simulation.workload.Workload;
 import java.util.ArrayList;
@@ -84,7 +87,7 @@ final class LoadScene {
         return Workload.as(
                 SandboxKind.PROCESS,
                 new FunctionSettings(
-                        World.tenantOf(name),
+                        FunctionCatalog.tenantOf(name),
                         name,
                         SandboxKind.PROCESS,
                         "",

@@ -1,6 +1,6 @@
 package io.berth.simulation;
 
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.reference.ModelRun;
 import java.util.function.UnaryOperator;
 

@@ -1,8 +1,8 @@
 package io.berth.simulation;
 
 import static io.berth.simulation.Messages.message;
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.Placement;
 import io.berth.placement.PlacementCommands;
@@ -14,7 +14,10 @@ import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.simulation.workload.Workload;
 import io.berth.wire.Route;
 import java.util.ArrayList;
@@ -205,7 +208,7 @@ final class MutantScenarios {
     /** A function reserves two of three slots that another holds, and has a sandbox for them. */
     private void tenantLimit() {
         begin(6, 4 * SECOND);
-        final String tenant = World.tenantOf(OTHER);
+        final String tenant = FunctionCatalog.tenantOf(OTHER);
         scenario.world().operator.setTenant(tenant, new Workload.TenantLimits(3, 1, 100));
         create(OTHER, FunctionSettings.NONE_RESERVED);
         callMany(OTHER, 1);
@@ -240,7 +243,7 @@ final class MutantScenarios {
         begin(6, SECOND);
         callMany(Scenario.FUNCTION, 4);
         final World world = scenario.world();
-        final String tenant = World.tenantOf(Scenario.FUNCTION);
+        final String tenant = FunctionCatalog.tenantOf(Scenario.FUNCTION);
         final long functionId =
                 world.checker.state().sandboxes().values().iterator().next().functionId();
         world.operator.say(

@@ -2,12 +2,16 @@ package io.berth.simulation;
 
 import static io.berth.simulation.LoadScene.FUNCTION;
 import static io.berth.simulation.LoadScene.expect;
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.model.LoadEvent;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.model.Transfer;
 import io.berth.simulation.workload.Workload;
 import java.util.List;
 import java.util.Map;

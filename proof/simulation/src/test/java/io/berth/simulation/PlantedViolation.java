@@ -3,7 +3,8 @@ package io.berth.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;

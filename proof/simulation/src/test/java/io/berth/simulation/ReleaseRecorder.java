@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.simulation.model.Call;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.Placement;
@@ -9,7 +9,12 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.model.SimulationRandom;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.simulation.workload.Mix;
+import io.berth.simulation.workload.RunScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -113,7 +118,7 @@ public final class Scenario {
 
     static FunctionSettings settings(final long reserved, final long timeoutNs) {
         return new FunctionSettings(
-                World.tenantOf(FUNCTION),
+                FunctionCatalog.tenantOf(FUNCTION),
                 FUNCTION,
                 SandboxKind.SYNTHETIC,
                 "",
@@ -268,44 +273,46 @@ public final class Scenario {
         }
 
         @Override
-        Start start(final SimulationRandom random, final String worker, final String function) {
+        public Start start(
+                final SimulationRandom random, final String worker, final String function) {
             return Start.GOOD;
         }
 
         @Override
-        long startUpNs(final SimulationRandom random, final long expectedNs) {
+        public long startUpNs(final SimulationRandom random, final long expectedNs) {
             return expectedNs;
         }
 
         @Override
-        long runNs(final SimulationRandom random, final long timeoutNs) {
+        public long runNs(final SimulationRandom random, final long timeoutNs) {
             return runNs;
         }
 
         @Override
-        long bookedRunNs(final SimulationRandom random, final long timeoutNs) {
+        public long bookedRunNs(final SimulationRandom random, final long timeoutNs) {
             return runNs;
         }
 
         @Override
-        int startComputing(final SimulationRandom random) {
+        public int startComputing(final SimulationRandom random) {
             return 1_000;
         }
 
         @Override
-        long usualRunNs(final SimulationRandom random, final long usualNs, final long timeoutNs) {
+        public long usualRunNs(
+                final SimulationRandom random, final long usualNs, final long timeoutNs) {
             final long nextNs = onceNs == 0 ? usualNs : onceNs;
             onceNs = 0;
             return nextNs;
         }
 
         @Override
-        boolean fails(final SimulationRandom random) {
+        public boolean fails(final SimulationRandom random) {
             return false;
         }
 
         @Override
-        long interruptNs(final SimulationRandom random) {
+        public long interruptNs(final SimulationRandom random) {
             return 5 * MS;
         }
     }

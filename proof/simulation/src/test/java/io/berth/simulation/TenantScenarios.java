@@ -3,11 +3,13 @@ package io.berth.simulation;
 import static io.berth.simulation.LoadScene.FUNCTION;
 import static io.berth.simulation.LoadScene.OTHER;
 import static io.berth.simulation.LoadScene.expect;
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.simulation.workload.Workload;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,7 +75,7 @@ final class TenantScenarios {
         final long timeoutNs = (runNs < LONG_NS ? 30 : 90) * SECOND;
         scene.world.operator.createFunction(
                 new FunctionSettings(
-                        World.tenantOf(name),
+                        FunctionCatalog.tenantOf(name),
                         name,
                         SandboxKind.SYNTHETIC,
                         "",
@@ -162,7 +164,7 @@ final class TenantScenarios {
         create(OTHER, WORKER_MB, 20 * MS);
         scene.mayWait = true;
         scene.world.operator.setTenant(
-                World.tenantOf(FUNCTION), new Workload.TenantLimits(2, 1, 100));
+                FunctionCatalog.tenantOf(FUNCTION), new Workload.TenantLimits(2, 1, 100));
         scene.keepBusy(0, FUNCTION, 6, 500 * MS);
         expectRuns(
                 scene.call(1, OTHER), 2 * SECOND, "a large function starves beside kept sandboxes");
@@ -170,7 +172,9 @@ final class TenantScenarios {
 
     private void limitMemory(final int quotaMb) {
         scene.world.operator.setTenant(
-                World.tenantOf(FUNCTION), new Workload.TenantLimits(100, 1, 100), quotaMb);
+                FunctionCatalog.tenantOf(FUNCTION),
+                new Workload.TenantLimits(100, 1, 100),
+                quotaMb);
         scene.pass(100 * MS);
     }
 

@@ -1,13 +1,16 @@
 package io.berth.simulation;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 import static io.berth.wire.PayloadLimits.CHUNK;
 import static io.berth.wire.PayloadLimits.WINDOW;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CallBytes;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.model.Transfer;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;

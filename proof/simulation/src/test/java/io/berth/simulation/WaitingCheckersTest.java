@@ -1,7 +1,7 @@
 package io.berth.simulation;
 
 import static io.berth.simulation.Messages.message;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,11 +20,13 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.simulation.check.CheckFailure;
 import io.berth.simulation.check.ConservationChecker;
 import io.berth.simulation.check.KnownFleet;
 import io.berth.simulation.check.KnownLimits;
 import io.berth.simulation.check.OrderChecker;
+import io.berth.simulation.check.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.HeldSlot;
 import io.berth.simulation.view.LiveLoad;
 import io.berth.simulation.view.LiveSandbox;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.ElectionState;
-import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.berth.events.usage;
 
-import io.berth.events.Ranges;
+import io.berth.events.wire.Ranges;
 import java.util.List;
 import java.util.UUID;
 

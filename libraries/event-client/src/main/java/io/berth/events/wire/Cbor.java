@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import io.berth.events.Page;
 import java.io.IOException;
 
 /**
@@ -46,8 +45,8 @@ public final class Cbor {
         return read(bytes, MAPPER.constructType(type));
     }
 
-    public static <T> Page<T> readPage(final byte[] bytes, final Class<T> item) {
-        return read(bytes, MAPPER.getTypeFactory().constructParametricType(Page.class, item));
+    public static <T> T read(final byte[] bytes, final Class<?> generic, final Class<?> item) {
+        return read(bytes, MAPPER.getTypeFactory().constructParametricType(generic, item));
     }
 
     private static <T> T read(final byte[] bytes, final JavaType type) {

@@ -1,6 +1,5 @@
 package io.berth.events.wire;
 
-import io.berth.events.NewEvent;
 import java.util.Locale;
 
 /** The routes of the event store's leader. Other members respond that they are busy. */
@@ -41,7 +40,7 @@ public enum Operation {
     public static final int INVALID = 400;
 
     /** The limit on a request's body, which holds at least one event of the largest size. */
-    public static final int MAX_BODY_BYTES = NewEvent.MAX_PAYLOAD + (256 << 10);
+    public static final int MAX_BODY_BYTES = Ranges.MAX_PAYLOAD + (256 << 10);
 
     public String path() {
         return "/events/" + name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -7,7 +7,7 @@ import io.berth.templates.Application;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
 import io.berth.templates.TemplateException;
-import io.berth.templates.Templates;
+import io.berth.templates.project.Templates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

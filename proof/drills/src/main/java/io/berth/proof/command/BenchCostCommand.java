@@ -11,7 +11,7 @@ import io.berth.concurrent.Cleanup;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.ops.command.ReportingCommand;
+import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;

@@ -1,6 +1,6 @@
 package io.berth.proof.command;
 
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import io.berth.proof.events.EventBench;
 import java.time.Duration;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package io.berth.proof.command;
 
 import io.berth.concurrent.Cleanup;
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.ReportingCommand;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Machine;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;

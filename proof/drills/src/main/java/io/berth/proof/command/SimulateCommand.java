@@ -3,10 +3,10 @@ package io.berth.proof.command;
 import static java.util.Objects.requireNonNullElse;
 
 import io.berth.ops.ProofCommand;
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.MegabytesConverter;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.MegabytesConverter;
+import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.command.PolicyOptions;
-import io.berth.ops.command.ReportingCommand;
 import io.berth.ops.output.JsonReport;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;

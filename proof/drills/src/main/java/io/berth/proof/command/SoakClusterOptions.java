@@ -1,6 +1,6 @@
 package io.berth.proof.command;
 
-import io.berth.ops.command.Checks;
+import io.berth.ops.cli.Checks;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.failover.FailoverSettings;
 import io.berth.proof.soak.SoakSettings;

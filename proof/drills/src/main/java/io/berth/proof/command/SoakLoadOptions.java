@@ -1,7 +1,7 @@
 package io.berth.proof.command;
 
-import io.berth.ops.command.Checks;
-import io.berth.ops.command.DurationConverter;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.DurationConverter;
 import io.berth.proof.load.FunctionMix;
 import io.berth.proof.load.RateShape;
 import io.berth.proof.soak.SoakSchedule;

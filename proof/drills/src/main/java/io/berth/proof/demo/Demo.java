@@ -2,7 +2,7 @@ package io.berth.proof.demo;
 
 import io.berth.client.CellStatus;
 import io.berth.client.WorkerInfo;
-import io.berth.ops.cluster.NodeView;
+import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.harness.Harness;

@@ -1,9 +1,9 @@
 package io.berth.proof.drill;
 
 import io.berth.client.InvocationInfo;
-import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillClientFile;

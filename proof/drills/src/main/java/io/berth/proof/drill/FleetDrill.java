@@ -2,9 +2,9 @@ package io.berth.proof.drill;
 
 import io.berth.client.WorkerInfo;
 import io.berth.errors.Failure;
-import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Drill;

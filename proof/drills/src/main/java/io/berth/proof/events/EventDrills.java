@@ -1,10 +1,10 @@
 package io.berth.proof.events;
 
 import io.berth.errors.Failure;
-import io.berth.ops.cluster.NodeFiles;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeFiles;
 import io.berth.proof.disk.VolatileDisk;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.DrillContext;

@@ -3,7 +3,6 @@ package io.berth.proof.failover;
 import io.aeron.cluster.ElectionState;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.NodeProbe;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

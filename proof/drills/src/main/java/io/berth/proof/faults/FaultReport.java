@@ -1,8 +1,8 @@
 package io.berth.proof.faults;
 
 import io.berth.simulation.FaultKind;
-import io.berth.simulation.LoadEvent;
 import io.berth.simulation.SweepTotals;
+import io.berth.simulation.model.LoadEvent;
 import io.berth.wire.Drafts;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;

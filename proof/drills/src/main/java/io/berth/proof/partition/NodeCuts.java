@@ -1,7 +1,7 @@
 package io.berth.proof.partition;
 
-import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.NodeView;
 import io.berth.proof.harness.Harness;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.berth.proof.partition;
 
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
-import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeView;
 import io.berth.proof.harness.DrillClientFile.Counter;
 import io.berth.proof.harness.DrillClientProcess;
 import io.berth.proof.harness.DrillContext;

@@ -2,8 +2,8 @@ package io.berth.proof.partition;
 
 import io.berth.client.WorkerInfo;
 import io.berth.concurrent.Await;
-import io.berth.ops.cluster.NodeView;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeView;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.DrillLoad;
 import io.berth.proof.harness.Harness;

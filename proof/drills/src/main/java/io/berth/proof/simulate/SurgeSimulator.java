@@ -1,7 +1,7 @@
 package io.berth.proof.simulate;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.proof.trace.RunTimes;
 import io.berth.proof.trace.Trace;

@@ -1,7 +1,7 @@
 package io.berth.proof.simulate;
 
 import io.berth.proof.trace.TraceRandom;
-import io.berth.simulation.VirtualTime;
+import io.berth.simulation.model.VirtualTime;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;

@@ -1,8 +1,8 @@
 package io.berth.proof.simulate;
 
 import static io.berth.proof.simulate.TinyTraces.cores;
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

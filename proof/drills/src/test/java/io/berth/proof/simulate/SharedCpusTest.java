@@ -1,6 +1,6 @@
 package io.berth.proof.simulate;
 
-import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.berth.simulation.check;
 
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.simulation.Call;
-import io.berth.simulation.RequestKey;
-import io.berth.simulation.Step;
 import io.berth.simulation.ends.LoggedEnd;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RequestKey;
 import io.berth.simulation.view.OpenInvocation;
 import io.berth.simulation.view.StateView;
 import java.util.EnumSet;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks that a retried request gets the same response, and that a request's outcome is final. */
-final class AnswerChecker {
+public final class AnswerChecker {
     /** Reasons that reject a single message and do not decide the outcome of the request. */
     private static final Set<RejectReason> OF_MESSAGE =
             EnumSet.of(
@@ -68,7 +68,7 @@ final class AnswerChecker {
         return known == null ? 0 : known.invocationId;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         if (step.is("beginWorkerEvents")) {
             takeEnds(step);
         }

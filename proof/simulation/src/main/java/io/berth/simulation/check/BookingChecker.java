@@ -1,10 +1,10 @@
 package io.berth.simulation.check;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
-import io.berth.simulation.Call;
-import io.berth.simulation.SandboxRun;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SandboxRun;
 import io.berth.simulation.view.HeldSlot;
 import io.berth.simulation.view.LiveWorker;
 import io.berth.simulation.view.OpenInvocation;
@@ -17,7 +17,7 @@ import java.util.Map;
  * and a client without a slot does not wait long while a booking of the same function continues
  * (rules 47 and 48).
  */
-final class BookingChecker {
+public final class BookingChecker {
     /** The longest allowed wait. Recalls overlap; each takes a turn plus the rest of a run. */
     private static final long PATIENCE_NS = 10 * SECOND;
 
@@ -35,12 +35,12 @@ final class BookingChecker {
 
     private StateView state = StateView.EMPTY;
 
-    BookingChecker(final KnownLimits limits, final WorkerEventChecker workerEvents) {
+    public BookingChecker(final KnownLimits limits, final WorkerEventChecker workerEvents) {
         this.limits = limits;
         this.workerEvents = workerEvents;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         state = step.after();
         for (final Call over : step.said("bookingOver")) {
             final long lastRun = over.number("lastRun");
@@ -78,7 +78,7 @@ final class BookingChecker {
     }
 
     /** Checks that a further run under a booking does not starve a queued invocation. */
-    void onBegin(final SandboxRun run) {
+    public void onBegin(final SandboxRun run) {
         final HeldSlot slot = state.held().get(run.token);
         if (run.number < 2 || slot == null || !activeNs.containsKey(slot.workerId())) {
             return;

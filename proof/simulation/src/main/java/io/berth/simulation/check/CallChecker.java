@@ -1,18 +1,19 @@
 package io.berth.simulation.check;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.simulation.CallBytes;
-import io.berth.simulation.RequestKey;
-import io.berth.simulation.SandboxRun;
-import io.berth.simulation.SimulatedCall;
-import io.berth.simulation.VirtualTime;
 import io.berth.simulation.ends.ClientEndKind;
 import io.berth.simulation.ends.EndsTable;
 import io.berth.simulation.ends.LoggedEnd;
+import io.berth.simulation.model.CallBytes;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RequestKey;
+import io.berth.simulation.model.SandboxRun;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.model.VirtualTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -59,7 +60,7 @@ public final class CallChecker {
     }
 
     /** Checks that the function may start for the run's call. */
-    void onBegin(final SandboxRun run) {
+    public void onBegin(final SandboxRun run) {
         final SimulatedCall call = find(run.callNumber);
         served.put(run.invocationId, run.callNumber);
         call.begins++;

@@ -2,10 +2,10 @@ package io.berth.simulation.check;
 
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.WorkerEventsDecoder;
-import io.berth.simulation.Call;
-import io.berth.simulation.RunningWorker;
-import io.berth.simulation.SandboxRun;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RunningWorker;
+import io.berth.simulation.model.SandboxRun;
 import io.berth.simulation.view.StateView;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -17,12 +17,12 @@ import org.agrona.DirectBuffer;
  * outcomes. {@link Checker} adds further checks.
  */
 public final class CellChecker {
-    final KnownLimits limits = new KnownLimits();
-    final KnownFleet fleet = new KnownFleet();
-    final WorkerEventChecker workerEvents = new WorkerEventChecker();
-    final SlotChecker held = new SlotChecker(limits, fleet, workerEvents);
-    final AnswerChecker answers = new AnswerChecker();
-    final CallChecker calls;
+    public final KnownLimits limits = new KnownLimits();
+    public final KnownFleet fleet = new KnownFleet();
+    public final WorkerEventChecker workerEvents = new WorkerEventChecker();
+    public final SlotChecker held = new SlotChecker(limits, fleet, workerEvents);
+    public final AnswerChecker answers = new AnswerChecker();
+    public final CallChecker calls;
 
     /** Creates a checker; {@code nowNs} supplies the global simulation time. */
     public CellChecker(final LongSupplier nowNs) {

@@ -1,7 +1,7 @@
 package io.berth.simulation.check;
 
-import io.berth.simulation.Call;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +10,7 @@ import java.util.Set;
  * Checks the numbered commands to workers (rule 19): a number always denotes the same command, and
  * retransmission resumes after the last command that the worker applied.
  */
-final class CommandChecker {
+public final class CommandChecker {
     private static final Set<String> COMMANDS =
             Set.of(
                     "startSandbox",
@@ -28,7 +28,7 @@ final class CommandChecker {
 
     private final Map<Long, Stream> workers = new HashMap<>();
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         for (final Call output : step.outputs()) {
             switch (output.name()) {
                 case "workerWelcome" -> onWelcome(output);

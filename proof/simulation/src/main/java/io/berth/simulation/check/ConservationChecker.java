@@ -1,6 +1,6 @@
 package io.berth.simulation.check;
 
-import io.berth.simulation.Step;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveWorker;
 import io.berth.simulation.view.OpenInvocation;

@@ -7,8 +7,8 @@ import io.berth.placement.message.OperatorPages.TenantDescription;
 import io.berth.placement.message.OperatorPages.WorkerDescription;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.Call;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveWorker;
 import io.berth.simulation.view.OpenInvocation;
@@ -17,18 +17,18 @@ import io.berth.simulation.workload.Workload;
 import java.util.List;
 
 /** Checks that responses to operator queries match the actual state. */
-final class DescriptionChecker {
+public final class DescriptionChecker {
     private final KnownLimits limits;
     private final KnownFleet fleet;
     private final ShownBookings bookings;
 
-    DescriptionChecker(final KnownLimits limits, final KnownFleet fleet) {
+    public DescriptionChecker(final KnownLimits limits, final KnownFleet fleet) {
         this.limits = limits;
         this.fleet = fleet;
         bookings = new ShownBookings(limits);
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         bookings.onStep(step);
         for (final Call output : step.outputs()) {
             switch (output.name()) {
@@ -206,7 +206,7 @@ final class DescriptionChecker {
                 shown + " for " + one + " to " + other);
     }
 
-    static void check(final boolean right, final Object shown, final Object there) {
+    public static void check(final boolean right, final Object shown, final Object there) {
         if (!right) {
             throw new CheckFailure("a query returned wrong data: " + shown + ", expected " + there);
         }

@@ -1,6 +1,6 @@
 package io.berth.simulation.check;
 
-import io.berth.simulation.Step;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.LiveTenant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +15,7 @@ import java.util.Set;
  *
  * <p>Valid only if worker capacity is the sole bottleneck.
  */
-final class FairnessChecker {
+public final class FairnessChecker {
     /** The number of incomplete scheduling rounds in an interval: one at each end. */
     private static final int ROUNDS = 2;
 
@@ -28,11 +28,11 @@ final class FairnessChecker {
     private final KnownLimits limits;
     private final Map<String, Span> spans = new HashMap<>();
 
-    FairnessChecker(final KnownLimits limits) {
+    public FairnessChecker(final KnownLimits limits) {
         this.limits = limits;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         final Map<String, LiveTenant> tenants = step.after().tenants();
         final Set<String> backlogged = new HashSet<>();
         for (final LiveTenant tenant : tenants.values()) {

@@ -1,8 +1,8 @@
 package io.berth.simulation.check;
 
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.Call;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveWorker;
 import io.berth.simulation.view.StateView;
@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Checks that provisioned sandboxes are started and kept. */
-final class KeepAliveChecker {
+public final class KeepAliveChecker {
     /** Worker messages that may stop a sandbox that the state machine considers idle. */
     private static final Set<String> OF_WORKERS =
             Set.of("workerHello", "beginWorkerReport", "endWorkerReport", "workerGoodbye");
@@ -22,12 +22,12 @@ final class KeepAliveChecker {
     private final Set<Long> stopped = new HashSet<>();
     private final Map<Long, Long> startingSinceNs = new HashMap<>();
 
-    KeepAliveChecker(final KnownLimits limits, final KnownFleet fleet) {
+    public KeepAliveChecker(final KnownLimits limits, final KnownFleet fleet) {
         this.limits = limits;
         this.fleet = fleet;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         for (final Call output : step.outputs()) {
             if (output.name().equals("stopSandbox") && stopped.add(output.number("sandboxId"))) {
                 onStop(output, step);
@@ -128,7 +128,7 @@ final class KeepAliveChecker {
     }
 
     /** Describes a function that lacks provisioned sandboxes despite capacity, or returns null. */
-    String missing(final StateView state) {
+    public String missing(final StateView state) {
         for (final KnownLimits.Function function : limits.functions()) {
             final int allocated = fleet.allocated(state, function);
             if (allocated >= function.provisioned()) {

@@ -1,7 +1,6 @@
 package io.berth.simulation.check;
 
-import io.berth.simulation.Call;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveWorker;
 import io.berth.simulation.view.StateView;

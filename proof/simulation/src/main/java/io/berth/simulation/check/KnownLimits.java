@@ -4,11 +4,11 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorPages.FunctionDescription;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
-import io.berth.simulation.Call;
-import io.berth.simulation.Step;
-import io.berth.simulation.World;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.OpenInvocation;
 import io.berth.simulation.view.StateView;
+import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.HashMap;
@@ -19,12 +19,12 @@ import java.util.Objects;
 /** Tracks the functions, limits and policy that were confirmed to operators (rule 38). */
 public final class KnownLimits {
     /** A function's current settings, or its last settings if it was deleted. */
-    static final class Function {
+    public static final class Function {
         /** The function ID. For a published version it is 0 until an output reveals it. */
         long id;
 
         /** The function whose reservation applies: this one, or the parent of a version. */
-        final Function base;
+        public final Function base;
 
         private final KnownVersions versions = new KnownVersions(this);
         private FunctionSettings settings;
@@ -55,11 +55,11 @@ public final class KnownLimits {
             deleted = true;
         }
 
-        FunctionSettings settings() {
+        public FunctionSettings settings() {
             return settings;
         }
 
-        int version() {
+        public int version() {
             return version;
         }
 
@@ -118,7 +118,7 @@ public final class KnownLimits {
 
     /** Returns the function that a {@code name:qualifier} refers to, or null. */
     private Function baseOf(final String qualified) {
-        return find(World.tenantOf(qualified), qualified.split(":")[0]);
+        return find(FunctionCatalog.tenantOf(qualified), qualified.split(":")[0]);
     }
 
     private void learnId(final String name, final long id) {
@@ -206,16 +206,16 @@ public final class KnownLimits {
     }
 
     /** Returns the cluster settings, or null before the cluster is initialised. */
-    CellSettings cell() {
+    public CellSettings cell() {
         return cell;
     }
 
     /** Returns the current policy, or null before the cluster is initialised. */
-    PolicySettings policy() {
+    public PolicySettings policy() {
         return policy;
     }
 
-    Function function(final long functionId) {
+    public Function function(final long functionId) {
         final Function function = functions.get(functionId);
         if (function == null) {
             throw new CheckFailure(
@@ -224,7 +224,7 @@ public final class KnownLimits {
         return function;
     }
 
-    boolean knows(final long functionId) {
+    public boolean knows(final long functionId) {
         return functions.containsKey(functionId);
     }
 
@@ -235,12 +235,12 @@ public final class KnownLimits {
     }
 
     /** Returns all functions and published versions that are not deleted. */
-    Iterable<Function> functions() {
+    public Iterable<Function> functions() {
         return ids.values().stream().flatMap(id -> functions.get(id).versions.live()).toList();
     }
 
     /** Returns the shortest timeout that the function has ever had. */
-    long shortestTimeoutNs(final long functionId) {
+    public long shortestTimeoutNs(final long functionId) {
         return function(functionId).shortestTimeoutNs;
     }
 
@@ -254,7 +254,7 @@ public final class KnownLimits {
     }
 
     /** Returns the total reserved concurrency of the tenant's functions. */
-    long reserved(final String tenant) {
+    public long reserved(final String tenant) {
         long sum = 0;
         for (final Function function : functions.values()) {
             if (function.base == function
@@ -267,33 +267,33 @@ public final class KnownLimits {
     }
 
     /** Returns the concurrency that the tenant's functions without a reservation share. */
-    long unreserved(final String tenant) {
+    public long unreserved(final String tenant) {
         return tenant(tenant).concurrencyLimit() - reserved(tenant);
     }
 
     /** Counts the slots of all versions of the function, which share its reservation. */
-    long inFlight(final Function function, final StateView state) {
+    public long inFlight(final Function function, final StateView state) {
         return state.held().values().stream()
                 .filter(slot -> function(slot.functionId()).base == function.base)
                 .count();
     }
 
     /** Counts the slots held by the tenant's functions. */
-    long inFlight(final String tenant, final StateView state) {
+    public long inFlight(final String tenant, final StateView state) {
         return state.held().values().stream()
                 .filter(slot -> tenantOf(slot.functionId()).equals(tenant))
                 .count();
     }
 
     /** Counts the slots held by the tenant's functions that have no reservation. */
-    long unreservedInFlight(final String tenant, final StateView state) {
+    public long unreservedInFlight(final String tenant, final StateView state) {
         return state.held().values().stream()
                 .filter(slot -> tenantOf(slot.functionId()).equals(tenant))
                 .filter(slot -> !function(slot.functionId()).isReserved())
                 .count();
     }
 
-    long queued(final String tenant, final StateView state) {
+    public long queued(final String tenant, final StateView state) {
         return state.open().values().stream()
                 .filter(OpenInvocation::isQueued)
                 .filter(one -> tenantOf(one.functionId()).equals(tenant))

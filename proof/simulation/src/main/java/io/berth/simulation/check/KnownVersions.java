@@ -2,8 +2,9 @@ package io.berth.simulation.check;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.schemas.protocol.FunctionAction;
-import io.berth.simulation.Call;
 import io.berth.simulation.check.KnownLimits.Function;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Tracks a function's versions and aliases from the changes confirmed to operators. */
-final class KnownVersions {
+public final class KnownVersions {
     private final Function base;
 
     /** The existing versions by number; 0 is the function's latest revision. */
@@ -30,29 +31,29 @@ final class KnownVersions {
     private Function former;
     private int lastNumber;
 
-    KnownVersions(final Function base) {
+    public KnownVersions(final Function base) {
         this.base = base;
         versions.put(0, base);
     }
 
-    Function get(final int number) {
+    public Function get(final int number) {
         if (!versions.containsKey(number)) {
             throw new CheckFailure(base.settings().name() + " has no version " + number);
         }
         return versions.get(number);
     }
 
-    Stream<Function> live() {
+    public Stream<Function> live() {
         return versions.values().stream();
     }
 
     /** Returns the route of a version or alias, or null if it does not exist. */
-    Route route(final String qualifier) {
+    public Route route(final String qualifier) {
         return routes.get(qualifier);
     }
 
     /** Applies new settings. A changed deployment count makes the old ones the rollback target. */
-    void deploy(final FunctionSettings settings, final int deployments, final int slots) {
+    public void deploy(final FunctionSettings settings, final int deployments, final int slots) {
         if (base.settings() != null && deployments != base.version()) {
             former = new Function(base, base.settings());
         }
@@ -60,7 +61,7 @@ final class KnownVersions {
         follow();
     }
 
-    void onChange(final Call change, final Call result) {
+    public void onChange(final Call change, final Call result) {
         final String alias = change.argument("alias");
         final Route route = change.argument("route");
         final String name = alias.isEmpty() ? Qualifier.nameOf(route.version()) : alias;

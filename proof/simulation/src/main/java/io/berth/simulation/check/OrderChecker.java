@@ -1,8 +1,8 @@
 package io.berth.simulation.check;
 
-import io.berth.simulation.Call;
-import io.berth.simulation.RequestKey;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RequestKey;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.LiveTenant;
 import io.berth.simulation.view.OpenInvocation;

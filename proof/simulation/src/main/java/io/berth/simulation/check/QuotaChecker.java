@@ -1,21 +1,21 @@
 package io.berth.simulation.check;
 
-import io.berth.simulation.Step;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.LiveSandbox;
 import io.berth.simulation.view.StateView;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Checks that no start takes a tenant's sandboxes above its memory quota (rule 61). */
-final class QuotaChecker {
+public final class QuotaChecker {
     private final KnownLimits limits;
     private final Map<String, Long> quotasMb = new HashMap<>();
 
-    QuotaChecker(final KnownLimits limits) {
+    public QuotaChecker(final KnownLimits limits) {
         this.limits = limits;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         if (step.is("setTenant") && step.command().number("memoryQuotaMb") >= 0) {
             // Starts in this entry precede the command, so they fall under the previous quota.
             if (step.said("adminResult").stream()

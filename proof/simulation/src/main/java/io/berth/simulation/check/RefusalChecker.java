@@ -2,8 +2,9 @@ package io.berth.simulation.check;
 
 import io.berth.schemas.payload.BookingRefusedDecoder;
 import io.berth.schemas.payload.MessageHeaderDecoder;
-import io.berth.simulation.RunningWorker;
-import io.berth.simulation.SandboxRun;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RunningWorker;
+import io.berth.simulation.model.SandboxRun;
 import java.util.HashSet;
 import java.util.Set;
 import org.agrona.DirectBuffer;
@@ -12,18 +13,18 @@ import org.agrona.DirectBuffer;
  * Checks that BookingRefused proves that a run did not start (rule 49): it names the last run that
  * started, refuses a later run, and no further run starts under its token.
  */
-final class RefusalChecker {
+public final class RefusalChecker {
     private final WorkerEventChecker workerEvents;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final BookingRefusedDecoder refusal = new BookingRefusedDecoder();
     private final Set<Long> refused = new HashSet<>();
 
-    RefusalChecker(final WorkerEventChecker workerEvents) {
+    public RefusalChecker(final WorkerEventChecker workerEvents) {
         this.workerEvents = workerEvents;
     }
 
     /** Checks a worker's message to a caller, if it is a BookingRefused. */
-    void onAnswer(final RunningWorker worker, final DirectBuffer message) {
+    public void onAnswer(final RunningWorker worker, final DirectBuffer message) {
         if (header.wrap(message, 0).templateId() != BookingRefusedDecoder.TEMPLATE_ID) {
             return;
         }
@@ -40,7 +41,7 @@ final class RefusalChecker {
         refused.add(refusal.token());
     }
 
-    void onBegin(final RunningWorker worker, final SandboxRun run) {
+    public void onBegin(final RunningWorker worker, final SandboxRun run) {
         if (refused.contains(run.token)) {
             throw new CheckFailure(
                     worker.name() + " begins " + run + " after it refused a run of the booking");

@@ -1,10 +1,10 @@
 package io.berth.simulation.check;
 
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.Call;
-import io.berth.simulation.RunningWorker;
-import io.berth.simulation.SandboxRun;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RunningWorker;
+import io.berth.simulation.model.SandboxRun;
 import io.berth.simulation.view.HeldSlot;
 import io.berth.simulation.view.LiveWorker;
 import io.berth.simulation.view.StateView;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * limits hold at every grant. A slot is released only by its worker's event, by a new incarnation
  * of a dead worker, or when no run can still be using it.
  */
-final class SlotChecker {
+public final class SlotChecker {
     private static final Set<String> ENDS =
             Set.of(
                     "COMPLETED",
@@ -72,7 +72,7 @@ final class SlotChecker {
         return held.size();
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         final StateView state = step.after();
         final Map<Long, HeldSlot> now = state.held();
         checkOneHolderASlot(now);
@@ -248,7 +248,7 @@ final class SlotChecker {
     }
 
     /** Checks that a starting run holds its slot and that its worker was not declared lost. */
-    void checkBegin(final RunningWorker worker, final SandboxRun run) {
+    public void checkBegin(final RunningWorker worker, final SandboxRun run) {
         final HeldSlot slot = held.get(run.token);
         final boolean right =
                 slot != null

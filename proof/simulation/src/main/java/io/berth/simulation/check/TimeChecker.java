@@ -1,17 +1,17 @@
 package io.berth.simulation.check;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
-import io.berth.simulation.Call;
-import io.berth.simulation.Step;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 
 /**
  * Checks cluster time and the single timer (rules 7 and 8). Each entry advances time by its
  * timestamp difference, by at most a second and never backwards; a term's first entry does not
  * advance it. While workers exist, a timer must be armed to fire within one tick.
  */
-final class TimeChecker {
+public final class TimeChecker {
     private static final long MAX_STEP_NS = SECOND;
 
     /** The timer is re-armed only for a deadline that is at least this much earlier. */
@@ -23,11 +23,11 @@ final class TimeChecker {
     private boolean isArmed;
     private long dueNs;
 
-    TimeChecker(final KnownLimits limits) {
+    public TimeChecker(final KnownLimits limits) {
         this.limits = limits;
     }
 
-    void onStep(final Step step) {
+    public void onStep(final Step step) {
         checkTime(step);
         final Call command = step.command();
         final boolean isNewTerm = command.name().equals("newTerm");

@@ -3,8 +3,9 @@ package io.berth.simulation.check;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.PayloadWantedDecoder;
 import io.berth.schemas.protocol.WorkerEventKind;
-import io.berth.simulation.RunningWorker;
-import io.berth.simulation.SandboxRun;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.RunningWorker;
+import io.berth.simulation.model.SandboxRun;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.agrona.DirectBuffer;
  * Checks workers' events against their actual runs: which tokens started and how each ended. A
  * booking's final event must name the last run that started and must not be sent during a run.
  */
-final class WorkerEventChecker {
+public final class WorkerEventChecker {
     private record Begun(RunningWorker worker, SandboxRun run) {}
 
     private record EventKey(long incarnation, long number) {}
@@ -38,12 +39,12 @@ final class WorkerEventChecker {
 
     private long count;
 
-    long begunCount() {
+    public long begunCount() {
         return count;
     }
 
     /** Returns the number of runs under bookings, except the first run of each booking. */
-    long bookedCount() {
+    public long bookedCount() {
         return count - begun.size();
     }
 
@@ -54,7 +55,7 @@ final class WorkerEventChecker {
     }
 
     /** Checks that a token or invocation starts once or, if booked, with increasing run numbers. */
-    void onBegin(final RunningWorker worker, final SandboxRun run) {
+    public void onBegin(final RunningWorker worker, final SandboxRun run) {
         count++;
         final Begun before = begun.put(run.token, new Begun(worker, run));
         final boolean goesOn =
@@ -100,7 +101,7 @@ final class WorkerEventChecker {
     }
 
     /** Records a worker's request for payload chunks. */
-    void onAnswer(final DirectBuffer message) {
+    public void onAnswer(final DirectBuffer message) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(message, 0);
         if (header.templateId() == PayloadWantedDecoder.TEMPLATE_ID) {
             receiving.add(

@@ -2,7 +2,7 @@ package io.berth.simulation.reference;
 
 import static io.berth.simulation.reference.Reconciler.check;
 
-import io.berth.simulation.LoadEvent;
+import io.berth.simulation.model.LoadEvent;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Function;
 import io.berth.simulation.reference.NaiveRecords.Invocation;

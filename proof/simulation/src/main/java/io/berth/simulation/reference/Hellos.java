@@ -1,7 +1,7 @@
 package io.berth.simulation.reference;
 
-import io.berth.simulation.Call;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.reference.NaiveRecords.Client;
 import io.berth.simulation.reference.NaiveRecords.Sweep;
 import io.berth.simulation.reference.NaiveRecords.Worker;

@@ -1,7 +1,7 @@
 package io.berth.simulation.reference;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 /**
  * The constants of docs/internals/protocol/load.md, for the reference model and the checkers. They

@@ -3,7 +3,7 @@ package io.berth.simulation.reference;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;
-import io.berth.simulation.Call;
+import io.berth.simulation.model.Call;
 import io.berth.simulation.reference.NaiveRecords.Booking;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Cancelling;

@@ -4,7 +4,7 @@ import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.reference.NaiveRecords.Booking;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Function;

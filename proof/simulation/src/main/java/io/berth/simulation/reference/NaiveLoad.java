@@ -4,8 +4,8 @@ import static io.berth.simulation.reference.LoadRules.CORE;
 
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.ReportedLoad;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.ReportedLoad;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Function;
 import io.berth.simulation.reference.NaiveRecords.Slot;

@@ -75,7 +75,7 @@ final class NaiveRecords {
         }
     }
 
-    static final class Function {
+    public static final class Function {
         final long id;
         final Tenant tenant;
         final Set<Box> boxes = new LinkedHashSet<>();
@@ -130,7 +130,7 @@ final class NaiveRecords {
         final List<List<Invocation>> queues =
                 List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
 
-        Function(final long id, final Tenant tenant) {
+        public Function(final long id, final Tenant tenant) {
             this.id = id;
             this.tenant = tenant;
         }
@@ -139,7 +139,7 @@ final class NaiveRecords {
             return queues.get(0).size() + queues.get(1).size() + queues.get(2).size();
         }
 
-        boolean isReserved() {
+        public boolean isReserved() {
             return !deleted && settings.reservedConcurrency() != FunctionSettings.NONE_RESERVED;
         }
 

@@ -1,6 +1,6 @@
 package io.berth.simulation.reference;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.reference.NaiveRecords.Box;

@@ -1,8 +1,8 @@
 package io.berth.simulation.reference;
 
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.Call;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.reference.NaiveRecords.Booking;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Cancelling;

@@ -1,6 +1,6 @@
 package io.berth.simulation.reference;
 
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Invocation;
 import io.berth.simulation.view.LiveSandbox;

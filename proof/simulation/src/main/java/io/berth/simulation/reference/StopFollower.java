@@ -4,7 +4,7 @@ import static io.berth.simulation.reference.Reconciler.check;
 
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.SandboxState;
-import io.berth.simulation.LoadEvent;
+import io.berth.simulation.model.LoadEvent;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Function;
 import io.berth.simulation.reference.NaiveRecords.Worker;

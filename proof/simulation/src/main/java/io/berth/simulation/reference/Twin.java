@@ -1,8 +1,8 @@
 package io.berth.simulation.reference;
 
-import io.berth.simulation.Call;
-import io.berth.simulation.LoadEvent;
-import io.berth.simulation.check.CheckFailure;
+import io.berth.simulation.model.Call;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.LoadEvent;
 import io.berth.simulation.view.StateView;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.berth.simulation.view;
 
 import io.berth.placement.PlacementStateMachine;
-import io.berth.simulation.IdMap;
+import io.berth.simulation.model.IdMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.berth.simulation.view;
 
 import io.berth.schemas.protocol.InvocationState;
-import io.berth.simulation.RequestKey;
+import io.berth.simulation.model.RequestKey;
 
 /** An open invocation after an entry. A client ID of 0 means that no client awaits a response. */
 public record OpenInvocation(

@@ -1,14 +1,13 @@
 package io.berth.simulation.workload;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.FunctionCatalog;
-import io.berth.simulation.SimulationRandom;
+import io.berth.simulation.model.SimulationRandom;
 
 /** Small functions, hundreds of them provisioned, on a few workers that hold them all. */
 final class CrowdedWorkload extends FullWorkload {

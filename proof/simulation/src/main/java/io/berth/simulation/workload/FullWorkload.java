@@ -1,13 +1,13 @@
 package io.berth.simulation.workload;
 
-import static io.berth.simulation.VirtualTime.MS;
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;
-import io.berth.simulation.SimulationRandom;
+import io.berth.simulation.model.SimulationRandom;
 import java.util.List;
 
 /** A workload whose rates, reservations, provisioning, labels and policies strain small workers. */

@@ -1,10 +1,8 @@
 package io.berth.simulation.workload;
 
-import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.MS;
 
-import io.berth.simulation.RunScript;
-import io.berth.simulation.SimulationRandom;
-import io.berth.simulation.World;
+import io.berth.simulation.model.SimulationRandom;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -23,10 +21,12 @@ public final class FunctionHabits {
     private final Map<String, Habit> habits = new HashMap<>();
     private final boolean isSaturated;
 
-    public FunctionHabits(final World world) {
-        isSaturated = world.settings.isSaturated();
-        final SimulationRandom random = world.random("habits");
-        world.functions.names().forEach(name -> change(name, random));
+    public FunctionHabits(
+            final boolean isSaturated,
+            final SimulationRandom random,
+            final FunctionCatalog functions) {
+        this.isSaturated = isSaturated;
+        functions.names().forEach(name -> change(name, random));
     }
 
     /** Returns the function's CPU profile, which all its versions share. */

@@ -1,10 +1,6 @@
 package io.berth.simulation.workload;
 
-import io.berth.simulation.BadStarts;
-import io.berth.simulation.FunctionCatalog;
-import io.berth.simulation.RunScript;
-import io.berth.simulation.ShortRuns;
-import io.berth.simulation.SimulationRandom;
+import io.berth.simulation.model.SimulationRandom;
 
 /** The type of workload that a simulation runs. */
 public enum Mix {

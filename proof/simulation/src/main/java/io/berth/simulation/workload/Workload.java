@@ -1,13 +1,12 @@
 package io.berth.simulation.workload;
 
-import static io.berth.simulation.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.MS;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.state.CellSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.simulation.FunctionCatalog;
-import io.berth.simulation.SimulationRandom;
+import io.berth.simulation.model.SimulationRandom;
 
 /** Generates random sizes, settings and limits. This base class uses no policy features. */
 public class Workload {

@@ -1,6 +1,6 @@
 package io.berth.simulation.check;
 
-import static io.berth.simulation.VirtualTime.SECOND;
+import static io.berth.simulation.model.VirtualTime.SECOND;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +14,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.HandMadeLog;
 import io.berth.simulation.Messages;
+import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.view.LiveSandbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import io.berth.events.StoreLimits;
 import io.berth.events.Target;
 import io.berth.events.dispatch.Scheduler;
 import io.berth.events.state.Command;
-import io.berth.simulation.SimulationRandom;
+import io.berth.simulation.model.SimulationRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;

@@ -1,0 +1,159 @@
+package io.berth.templates.project;
+
+import io.berth.routes.HostNames;
+import io.berth.templates.Omission;
+import io.berth.templates.Position;
+import io.berth.templates.TemplateException;
+import io.berth.templates.document.Documents;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Knows where SAM, the CDK and the Serverless Framework keep their files in a project. */
+final class Projects {
+    private static final List<String> SAM_NAMES =
+            List.of("template.yaml", "template.yml", "template.json");
+    private static final List<String> SERVERLESS_NAMES =
+            List.of("serverless.yml", "serverless.yaml", "serverless.json");
+    private static final Path BUILT = Path.of(".aws-sam", "build", "template.yaml");
+    private static final String CDK_SUFFIX = ".template.json";
+    private static final String SAM_CONFIG = "samconfig.toml";
+    private static final Pattern SETTING =
+            Pattern.compile("(\\w+)\\s*=\\s*(?:[\"']([^\"']*)[\"'])?.*");
+
+    /** A key of {@code samconfig.toml}, whose value is empty unless it is simple text. */
+    private record Setting(Position position, String value) {}
+
+    private Projects() {}
+
+    static Path templateIn(final Path directory) {
+        final Optional<Path> source = first(directory, SAM_NAMES);
+        final Path built = directory.resolve(BUILT);
+        if (Files.isRegularFile(built) && source.filter(one -> isOlder(built, one)).isEmpty()) {
+            return built;
+        }
+        return source.or(() -> first(directory, SERVERLESS_NAMES))
+                .orElseGet(() -> synthesized(directory));
+    }
+
+    private static Optional<Path> first(final Path directory, final List<String> names) {
+        return names.stream().map(directory::resolve).filter(Files::isRegularFile).findFirst();
+    }
+
+    private static boolean isOlder(final Path one, final Path other) {
+        return one.toFile().lastModified() < other.toFile().lastModified();
+    }
+
+    private static Path synthesized(final Path project) {
+        final Path directory =
+                Files.isDirectory(project.resolve("cdk.out"))
+                        ? project.resolve("cdk.out")
+                        : project;
+        final List<String> names =
+                Stream.of(Objects.requireNonNullElse(directory.toFile().list(), new String[0]))
+                        .filter(
+                                name ->
+                                        name.endsWith(CDK_SUFFIX)
+                                                && !name.endsWith(".nested" + CDK_SUFFIX))
+                        .sorted()
+                        .toList();
+        if (names.size() == 1) {
+            return directory.resolve(names.get(0));
+        }
+        throw new TemplateException(
+                new Position(directory, 0),
+                names.isEmpty()
+                        ? "there is no template.yaml, serverless.yml or cdk.out/*.template.json here: name the template's file"
+                        : "there are several stacks here: name one of " + String.join(", ", names));
+    }
+
+    /** Returns the directory of the project, also for the output of {@code sam build}. */
+    private static Path directoryOf(final Path template) {
+        final Path file = template.toAbsolutePath().normalize();
+        return file.endsWith(BUILT) ? file.getParent().getParent().getParent() : file.getParent();
+    }
+
+    /**
+     * Returns the name of the stack if the project has one, and else that of its directory, with
+     * the file's unless that is the usual one.
+     */
+    static String nameOf(final Path template) {
+        final String file = template.getFileName().toString();
+        final Path directory = directoryOf(template);
+        final Setting stack = samSettings(directory).get("stack_name");
+        final String name;
+        if (file.endsWith(CDK_SUFFIX)) {
+            name = file.substring(0, file.length() - CDK_SUFFIX.length());
+        } else if (!SAM_NAMES.contains(file)) {
+            // A directory may hold several such templates, which must not replace each other.
+            name =
+                    Objects.toString(directory.getFileName(), "")
+                            + '-'
+                            + file.replaceFirst("\\.(ya?ml|json|template)$", "");
+        } else if (stack != null && !stack.value().isEmpty()) {
+            name = stack.value();
+        } else {
+            name = Objects.toString(directory.getFileName(), "");
+        }
+        return name.matches("[A-Za-z0-9][\\w-]{0,62}") ? name : HostNames.labelOf(name);
+    }
+
+    /** Returns what {@code sam deploy} would use, but Berth does not. */
+    static List<Omission> omissionsOf(final Path template) {
+        final List<Omission> omissions = new ArrayList<>();
+        final Path built = template.resolveSibling(BUILT);
+        if (SAM_NAMES.contains(template.getFileName().toString())
+                && Files.isRegularFile(built)
+                && isOlder(built, template)) {
+            omissions.add(
+                    new Omission(
+                            new Position(built, 0),
+                            "the output of sam build",
+                            "it is older than the template, so the sources are packed as they are: run `sam build` again",
+                            true));
+        }
+        final Setting overrides = samSettings(directoryOf(template)).get("parameter_overrides");
+        if (overrides != null) {
+            omissions.add(
+                    new Omission(
+                            overrides.position(),
+                            "parameter_overrides",
+                            "these values are for AWS: give those that apply here with --parameter",
+                            true));
+        }
+        return omissions;
+    }
+
+    /** Returns the keys that {@code sam deploy} reads in its default environment. */
+    private static Map<String, Setting> samSettings(final Path directory) {
+        final Path file = directory.resolve(SAM_CONFIG);
+        final Map<String, Setting> settings = new HashMap<>();
+        final List<String> lines =
+                Files.isRegularFile(file) ? Documents.text(file).lines().toList() : List.of();
+        String table = "";
+        for (int i = 0; i < lines.size(); i++) {
+            final String line = lines.get(i).strip();
+            table = line.startsWith("[") ? line : table;
+            final Matcher matcher = SETTING.matcher(line);
+            if (!matcher.matches()) {
+                continue;
+            }
+            final Setting setting =
+                    new Setting(new Position(file, i + 1), Objects.toString(matcher.group(2), ""));
+            if (table.startsWith("[default.deploy.parameters]")) {
+                settings.put(matcher.group(1), setting);
+            } else if (table.startsWith("[default.global.parameters]")) {
+                settings.putIfAbsent(matcher.group(1), setting);
+            }
+        }
+        return settings;
+    }
+}

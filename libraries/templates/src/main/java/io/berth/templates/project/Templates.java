@@ -1,0 +1,58 @@
+package io.berth.templates.project;
+
+import io.berth.templates.Application;
+import io.berth.templates.Inputs;
+import io.berth.templates.Omission;
+import io.berth.templates.cloudformation.StackReader;
+import io.berth.templates.document.Documents;
+import io.berth.templates.document.Node;
+import io.berth.templates.serverless.ServerlessReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The entry point for reading a template of any supported kind. */
+public final class Templates {
+    private Templates() {}
+
+    /**
+     * Returns the template that {@code path} stands for: the file itself, or the usual one in a
+     * directory.
+     */
+    public static Path find(final Path path) {
+        return Files.isDirectory(path) ? Projects.templateIn(path) : path;
+    }
+
+    /** Reads a template, or throws {@link TemplateException}. It needs no code and no cluster. */
+    public static Application read(final Path template, final Inputs inputs) {
+        final Node root = Documents.load(template);
+        if (ServerlessReader.recognises(root)) {
+            return ServerlessReader.read(root, inputs);
+        }
+        final Inputs named =
+                new Inputs(
+                        inputs.tenant(),
+                        inputs.name() == null ? Projects.nameOf(template) : inputs.name(),
+                        inputs.stage(),
+                        inputs.region(),
+                        inputs.parameters(),
+                        inputs.environment(),
+                        inputs.urlOfHost());
+        final Application read = StackReader.read(root, named, Map.of());
+        final List<Omission> omissions = new ArrayList<>(Projects.omissionsOf(template));
+        omissions.addAll(read.omissions());
+        return new Application(
+                read.name(),
+                read.functions(),
+                read.layers(),
+                read.sites(),
+                read.schedules(),
+                read.mappings(),
+                read.outputs(),
+                List.copyOf(omissions),
+                read.missing(),
+                read.files());
+    }
+}

@@ -1,0 +1,97 @@
+package io.berth.templates.project;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.templates.Application;
+import io.berth.templates.CodeSpec;
+import io.berth.templates.Plans;
+import io.berth.templates.TemplateException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProjectsTest {
+    private static final String BUILT = ".aws-sam/build/template.yaml";
+
+    @TempDir Path root;
+
+    private Path write(final String name, final String text, final long modifiedS)
+            throws IOException {
+        final Path file = root.resolve("My Shop").resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.setLastModifiedTime(
+                Files.writeString(file, text), FileTime.fromMillis(modifiedS * 1_000));
+    }
+
+    private Application read() {
+        return Templates.read(Templates.find(root.resolve("My Shop")), Plans.inputs(null));
+    }
+
+    @Test
+    void shouldPreferTheOutputOfSamBuildUnlessItIsOlder() throws IOException {
+        write("template.yml", Plans.FUNCTION, 10);
+        final Path built =
+                write(
+                        BUILT,
+                        Plans.FUNCTION
+                                + "      CodeUri: Fn\n    Metadata: {BuildMethod: esbuild, SamResourceId: Fn}",
+                        20);
+        final CodeSpec.Local code = (CodeSpec.Local) read().functions().get(0).code();
+        assertEquals(
+                List.of("my-shop", built.resolveSibling("Fn"), ""),
+                List.of(read().name(), code.path(), code.buildStep()));
+        assertTrue(read().isComplete());
+
+        final Path edited = write("template.yml", Plans.FUNCTION, 30);
+        assertEquals(List.of(edited), read().files());
+        assertEquals(List.of("the output of sam build"), Plans.omitted(read(), true));
+    }
+
+    @Test
+    void shouldTakeTheNameFromSamconfig() throws IOException {
+        write("template.yaml", Plans.FUNCTION, 10);
+        write(
+                "samconfig.toml",
+                """
+                [default.deploy.parameters]
+                stack_name = "orders" # in AWS too
+                parameter_overrides = ["Stage=dev"]
+                [prod.deploy.parameters]
+                stack_name = "other"
+                """,
+                10);
+
+        assertEquals("orders", read().name());
+        assertEquals(List.of("parameter_overrides"), Plans.omitted(read(), true));
+    }
+
+    @Test
+    void shouldFindTheOnlyStackOfTheCdk() throws IOException {
+        write("cdk.out/manifest.json", "{}", 10);
+        assertTrue(
+                assertThrows(TemplateException.class, this::read)
+                        .getMessage()
+                        .contains("there is no template.yaml"));
+
+        final Path first = write("cdk.out/A.template.json", "{}", 10);
+        assertEquals(first, Templates.find(root.resolve("My Shop")));
+
+        write("cdk.out/B.template.json", "{}", 10);
+        assertTrue(
+                assertThrows(TemplateException.class, this::read)
+                        .getMessage()
+                        .endsWith("name one of A.template.json, B.template.json"));
+    }
+
+    @Test
+    void shouldGiveEachTemplateOfOneDirectoryANameOfItsOwn() throws IOException {
+        final Path other = write("billing.yaml", Plans.FUNCTION, 10);
+        assertEquals("my-shop-billing", Templates.read(other, Plans.inputs(null)).name());
+    }
+}

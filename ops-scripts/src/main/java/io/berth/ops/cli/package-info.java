@@ -1,0 +1,2 @@
+/** The options, converters and base classes that all commands share. */
+package io.berth.ops.cli;

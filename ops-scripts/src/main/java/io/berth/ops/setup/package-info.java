@@ -1,0 +1,2 @@
+/** The commands that write a service's settings on its host. */
+package io.berth.ops.setup;

@@ -1,0 +1,209 @@
+package io.berth.ops.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.berth.node.member.NodeConfiguration;
+import io.berth.ops.BerthCommand;
+import io.berth.ops.install.HostSettings;
+import io.berth.ops.install.MemberSettings;
+import io.berth.wire.Identity;
+import io.berth.worker.WorkerContext;
+import io.berth.worker.load.HostMemory;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SetUpCommandTest {
+    private static final String NODES = "192.0.2.1,192.0.2.2,192.0.2.3";
+
+    @TempDir private Path directory;
+
+    private Path file() {
+        return directory.resolve("etc").resolve("it's.properties");
+    }
+
+    private String run(final int exitCode, final String line, final String... more) {
+        final List<String> words = new ArrayList<>(List.of(line.split(" ")));
+        words.addAll(List.of(more));
+        words.addAll(
+                List.of(
+                        "--config",
+                        file().toString(),
+                        "--data",
+                        directory.resolve("my data").toString()));
+        final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        final PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        assertEquals(
+                exitCode,
+                BerthCommand.execute(out, out, words.toArray(String[]::new)),
+                said::toString);
+        return said.toString(StandardCharsets.UTF_8).replaceAll(" +", " ");
+    }
+
+    @Test
+    void shouldChangeAnAddressOnlyWhenToldAndKeepWhatAPersonWrote() throws IOException {
+        final String said =
+                run(
+                        0,
+                        "node init --id 1 --operator "
+                                + Identity.generate().publicKey()
+                                + " --nodes",
+                        " 0=192.0.2.1:20110, 192.0.2.2; 192.0.2.3,");
+        assertTrue(
+                said.contains("TCP 20110 operators")
+                        && said.contains("UDP 20111-20114, ")
+                        && said.contains("it'\\''s.properties'"),
+                said);
+        Files.writeString(
+                file(),
+                "\uFEFF"
+                        + (Files.readString(file()) + "# mine\nberth.sessions.max = \"9\"\n")
+                                .replace("\n", "\r\n"));
+        final String key = Files.readString(directory.resolve("my data/node.key"));
+        run(0, "node init --id 1 --nodes " + NODES);
+        final String moved = "node init --id 1 --nodes 192.0.2.1,192.0.2.2,192.0.2.9";
+        assertTrue(run(2, moved).contains("--update sets berth.cluster.members="));
+        assertTrue(
+                run(2, "node init --update --id 0 --nodes " + NODES)
+                        .contains("is of node 1, not 0"));
+        run(0, moved, "--update");
+        final String text = Files.readString(file());
+        assertTrue(
+                text.contains("# mine")
+                        && text.contains("|2,192.0.2.9:20110,")
+                        && !text.contains("192.0.2.3"),
+                text);
+        assertEquals(9, NodeConfiguration.load(file()).maxSessions());
+        assertEquals(key, Files.readString(directory.resolve("my data/node.key")));
+    }
+
+    @Test
+    void shouldGiveAWorkerOneKeyThatOnlyItReads() throws IOException {
+        final String line = "worker join w1 --nodes 127.0.0.1 --zone 2";
+        final String said = run(0, line);
+        final Path key = directory.resolve("my data/worker.key");
+        assertTrue(
+                said.contains(
+                                "berth keys add w1 "
+                                        + Identity.load(key).publicKey()
+                                        + " --role worker")
+                        && said.contains("UDP 20210-20211 clients"),
+                said);
+        assertEquals(said, run(0, line));
+        assertEquals(
+                "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
+        assertEquals("127.0.0.1:20210", WorkerContext.load(file()).endpoint().told());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "node init --nodes 127.0.0.1 | --operator is missing",
+                "node init --open --nodes 127.0.0.1,127.0.0.2 | this host has 2 of the addresses",
+                "node init --open --nodes 127.0.0.1,192.0.2.1 | use their network addresses",
+                "node init --open --nodes 127.0.0.1,127.0.0.1:20114 | 5 apart",
+                "node init --open --nodes 0.0.0.0 | not the address of one host",
+                "node init --open --nodes 10.0.1 | not the address of one host",
+                "node init --open --nodes ::1 --id 1 | --id is 0 to 0",
+                "node init --open --nodes ::1 --http 80 | berth.http.address=80 is not allowed",
+                "worker join w --nodes 127.0.0.1 --zone 64 | berth.worker.zone=64 is not allowed",
+                "worker join #w --nodes 127.0.0.1 | not allowed in a settings file"
+            })
+    void shouldSayInOneLineWhatIsWrongAndWriteNoSettings(final String line, final String cause) {
+        final String said = run(2, line);
+        assertTrue(said.contains(cause) && said.lines().count() == 1, said);
+        assertFalse(Files.exists(file()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+        node init --open --id 0 --nodes           | 192.0.2.1                       | 192.0.2.9:20111
+        node init --open --id 0 --nodes           | 192.0.2.1 --http 192.0.2.1:8080 | 192.0.2.9:8080
+        node init --open --id 0 --nodes           | 192.0.2.1 --http 127.0.0.1:8080 | 127.0.0.1:8080
+        worker join w --nodes 192.0.2.5 --address | 192.0.2.1                       | 192.0.2.9:20210
+        """)
+    void shouldLetAnHttpAddressFollowTheAddressThatItWasMadeFrom(
+            final String command, final String before, final String expected) {
+        run(0, command + " " + before);
+        run(0, command + " 192.0.2.9 --update");
+
+        assertEquals(expected, new HostSettings(file()).stored("berth.http.address"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "192.0.2.1,192.0.2.2 | 0=192.0.2.1:20150,1=192.0.2.2:20150",
+                "127.0.0.1:7000,127.0.0.1:7040 | 0=127.0.0.1:7045,1=127.0.0.1:7085",
+                "127.0.0.1:65530 | 0=127.0.0.1:65490"
+            })
+    void shouldGiveTheEventStorePortsThatNoNodeHas(final String nodes, final String members) {
+        run(0, "node init --open --id 0 --nodes " + nodes);
+
+        assertEquals(members, MemberSettings.load(MemberSettings.fileFor(file())).ingress());
+    }
+
+    @Test
+    void shouldMoveOnlyTheMemberWhoseNodeHasMoved() throws IOException {
+        run(0, "node init --open --id 0 --nodes " + NODES);
+        final Path member = MemberSettings.fileFor(file());
+        Files.writeString(member, Files.readString(member).replace("2:20150", "2:7000"));
+
+        run(0, "node init --update --id 0 --nodes 192.0.2.9,192.0.2.2,192.0.2.3");
+
+        assertEquals(
+                "0=192.0.2.9:20150,1=192.0.2.2:7000,2=192.0.2.3:20150",
+                MemberSettings.load(member).ingress());
+        assertEquals("192.0.2.9:20151", new HostSettings(member).stored("berth.http.address"));
+    }
+
+    @Test
+    void shouldAdmitWorkersToTheEventStoreInBothDirections() {
+        final String output = run(0, "node init --open --nodes 127.0.0.1");
+
+        assertTrue(output.contains("TCP 20150 nodes, workers, front ends"), output);
+        assertTrue(
+                output.contains("UDP " + SetUpCommand.ephemeralPorts() + " nodes, workers"),
+                output);
+    }
+
+    @Test
+    void shouldOfferMemoryThatTheHostHasAndOnlyWarnAboutMore() {
+        final String join = "worker join w --nodes 127.0.0.1";
+        run(0, join);
+        assertEquals(
+                HostMemory.ofThisHost().offerMb(),
+                WorkerContext.load(file()).processes().memoryMb());
+
+        assertTrue(run(0, join + " --update --memory 16777216").contains("this host has only"));
+        assertTrue(run(0, join).contains("memory for sandboxes: 16777216 MB"));
+    }
+
+    @Test
+    void shouldKeepTheModeOfASettingsFileThatItUpdates() throws IOException {
+        run(0, "worker join w --nodes 127.0.0.1");
+        Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-r-----"));
+
+        run(0, "worker join w --nodes 127.0.0.1 --zone 1");
+
+        assertEquals(
+                "rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
+    }
+}
