@@ -54,6 +54,7 @@ import io.berth.wire.RecordFields;
 import io.berth.wire.StructureCheck;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -78,7 +79,11 @@ public final class AdminClient implements AutoCloseable {
 
     private AdminClient(
             final ClusterHandle cluster, final String aeronDirectoryName, final Duration timeout) {
-        questions = new AdminQuestions(cluster, aeronDirectoryName, timeout);
+        this(answers -> new AdminLink(cluster, aeronDirectoryName, answers), timeout);
+    }
+
+    AdminClient(final Function<AdminAnswers, AdminChannel> channel, final Duration timeout) {
+        questions = new AdminQuestions(channel, timeout);
     }
 
     /**

@@ -21,7 +21,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** Sends one admin request at a time, and resends it until it is answered or times out. */
-final class AdminLink implements AutoCloseable {
+final class AdminLink implements AdminChannel {
     private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long LONGEST_RESEND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long SETTLED_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -65,18 +65,13 @@ final class AdminLink implements AutoCloseable {
         }
     }
 
-    /** Returns how often the last request was sent. Above 1, the response may be to a retry. */
-    int copiesSent() {
+    @Override
+    public int copiesSent() {
         return copiesSent;
     }
 
-    /**
-     * Sends a request and waits for the response, or throws an AdminException at the timeout.
-     *
-     * @param question the encoded request; this method fills in its correlation id.
-     * @param templateId the template id of the expected response.
-     */
-    Object ask(
+    @Override
+    public Object ask(
             final String what,
             final MutableDirectBuffer question,
             final int length,
@@ -140,7 +135,8 @@ final class AdminLink implements AutoCloseable {
         return answer;
     }
 
-    void keepAlive() {
+    @Override
+    public void keepAlive() {
         final long nowNs = clock.nanoTime();
         // After a longer pause the session may be gone, and the next request opens another.
         if (nowNs - lastPollNs <= SILENCE_NS && link.isConnected()) {
@@ -150,8 +146,8 @@ final class AdminLink implements AutoCloseable {
         }
     }
 
-    /** Sets the access key on whose behalf later requests are made; empty for none. */
-    void onBehalfOf(final String accessKeyId) {
+    @Override
+    public void onBehalfOf(final String accessKeyId) {
         accessKey = accessKeyId.substring(0, Math.min(accessKeyId.length(), LONGEST_ACCESS_KEY));
     }
 

@@ -5,6 +5,7 @@ import io.berth.schemas.protocol.MessageHeaderEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -13,13 +14,12 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 final class AdminQuestions implements AutoCloseable {
     final AdminAnswers answers = new AdminAnswers();
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
-    private final AdminLink link;
+    private final AdminChannel link;
     private final long timeoutNs;
 
-    AdminQuestions(
-            final ClusterHandle cluster, final String aeronDirectoryName, final Duration timeout) {
+    AdminQuestions(final Function<AdminAnswers, AdminChannel> channel, final Duration timeout) {
         timeoutNs = timeout.toNanos();
-        link = new AdminLink(cluster, aeronDirectoryName, answers);
+        link = channel.apply(answers);
     }
 
     /** Starts encoding a request in the shared buffer. Send it before starting another. */

@@ -128,8 +128,16 @@ public final class BerthCommand {
     /** Builds the parser with only the subcommands that {@code args} name, if they name any. */
     private static CommandLine commandLine(
             final PrintStream out, final PrintStream err, final String[] args) {
+        return commandLine(out, err, args, CommandLine.defaultFactory());
+    }
+
+    static CommandLine commandLine(
+            final PrintStream out,
+            final PrintStream err,
+            final String[] args,
+            final CommandLine.IFactory objects) {
         final CommandLine commandLine =
-                new CommandTree(new CommandFactory(new Output(out, err)), args)
+                new CommandTree(new CommandFactory(new Output(out, err), objects), args)
                         .of(BerthCommand.class);
         return commandLine
                 .registerConverter(Duration.class, new DurationConverter())

@@ -6,10 +6,11 @@ import picocli.CommandLine;
 
 /** Creates command objects and gives each {@link WritingCommand} its output streams. */
 final class CommandFactory implements CommandLine.IFactory {
-    private final CommandLine.IFactory defaults = CommandLine.defaultFactory();
+    private final CommandLine.IFactory defaults;
     private final Output output;
 
-    CommandFactory(final Output output) {
+    CommandFactory(final Output output, final CommandLine.IFactory defaults) {
+        this.defaults = defaults;
         this.output = output;
     }
 

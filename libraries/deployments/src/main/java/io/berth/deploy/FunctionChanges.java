@@ -113,7 +113,7 @@ final class FunctionChanges {
         } else if (!queue.isEmpty()) {
             plan.create(Plan.Phase.EVENT_SETTINGS, resource, queue, () -> {});
         } else if (!now.isEmpty()) {
-            plan.delete(Plan.Phase.OLD_SETTINGS, resource, () -> {});
+            plan.delete(Plan.Phase.EVENT_SETTINGS, resource, () -> {});
         }
     }
 

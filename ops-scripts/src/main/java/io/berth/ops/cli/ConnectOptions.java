@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
  * Selects the cluster for a command. In order of precedence: {@code --ingress}, {@code --dir},
  * {@code --cell}, BERTH_INGRESS, {@code ./.berth}, the {@link CellsFile}.
  */
-public final class ConnectOptions {
+public class ConnectOptions {
     static final String VARIABLE = "BERTH_INGRESS";
 
     @Option(
@@ -77,7 +77,7 @@ public final class ConnectOptions {
         this(System.getenv(), Path.of(".berth"));
     }
 
-    ConnectOptions(final Map<String, String> environment, final Path here) {
+    protected ConnectOptions(final Map<String, String> environment, final Path here) {
         this.environment = environment;
         this.here = here;
     }

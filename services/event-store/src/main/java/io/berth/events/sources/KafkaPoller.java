@@ -19,9 +19,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -38,7 +38,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * offsets: Raft has already chosen one consumer, and a rebalance would delay a fail-over by the
  * former leader's session timeout.
  */
-final class KafkaPoller extends Poller {
+class KafkaPoller extends Poller {
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
     private static final long PROBE_MS = 5_000;
 
@@ -55,7 +55,7 @@ final class KafkaPoller extends Poller {
     private final BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
 
     private final KafkaPollBudget budget = new KafkaPollBudget();
-    private KafkaConsumer<ByteBuffer, ByteBuffer> consumer;
+    private Consumer<ByteBuffer, ByteBuffer> consumer;
     private int running;
     private long renewAtMs;
 
@@ -73,7 +73,7 @@ final class KafkaPoller extends Poller {
                 : String.valueOf(failure.getMessage());
     }
 
-    private KafkaConsumer<ByteBuffer, ByteBuffer> connect() {
+    Consumer<ByteBuffer, ByteBuffer> connect() {
         final Map<String, Object> settings =
                 new HashMap<>(
                         Map.of(
@@ -305,7 +305,7 @@ final class KafkaPoller extends Poller {
             final KafkaPartition partition,
             final List<KafkaPartition.Held> batch,
             final CompletableFuture<T> work,
-            final Consumer<T> then) {
+            final java.util.function.Consumer<T> then) {
         partition.running = batch.size();
         running++;
         work.thenAccept(

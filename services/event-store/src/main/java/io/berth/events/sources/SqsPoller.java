@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
  * Threads are added while messages keep coming, and end when they find none. A FIFO queue itself
  * withholds a group's messages while earlier ones are held.
  */
-final class SqsPoller extends Poller {
+class SqsPoller extends Poller {
     /** A long poll cannot be interrupted, so this is also how long a stop may take. */
     private static final int WAIT_S = 2;
 
@@ -52,9 +52,13 @@ final class SqsPoller extends Poller {
         return SqsClients.explain(failure);
     }
 
+    SqsClient connect() {
+        return SqsClients.of(broker);
+    }
+
     @Override
     void poll() {
-        try (SqsClient client = SqsClients.of(broker)) {
+        try (SqsClient client = connect()) {
             final SqsBatch.Queue queue = SqsBatch.Queue.of(client, mapping.source().queue());
             // Without the function's limits, the first batch would run alone for however long it
             // takes.

@@ -1,0 +1,227 @@
+package io.berth.ops;
+
+import static io.berth.ops.MemoryCluster.TENANT;
+import static io.berth.ops.MemoryCluster.arnOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.aws.FunctionName;
+import io.berth.events.InvokeConfig;
+import io.berth.events.Target;
+import io.berth.ops.MemoryCluster.Result;
+import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.protocol.BookingMode;
+import io.berth.wire.Qualifier;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CatalogTest {
+    private static final FunctionName NAME = new FunctionName(TENANT, "f");
+    private MemoryCluster cluster;
+    private Path code;
+
+    @BeforeEach
+    void start(@TempDir final Path directory) throws IOException {
+        code = MemoryCluster.writeCode(directory);
+        cluster = new MemoryCluster(FeatureLevel.NEWEST);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldKeepTheReleasedDefaultsOfEachWayIn() throws IOException {
+        cluster.create("api", code, "").ok();
+        cluster.berth("functions create flags --code", code).ok();
+        cluster.deploy(code, "FunctionName: template").ok();
+        assertEquals(
+                List.of(3, 30, 3),
+                Stream.of("api", "flags", "template")
+                        .map(name -> shown(name, "Timeout").asInt())
+                        .toList());
+    }
+
+    /** Other bytes would replace the sandboxes and publish a version after an upgrade. */
+    @Test
+    void shouldKeepTheOrderOfATemplatesFieldsInTheManifest() throws IOException {
+        cluster.deploy(
+                        code,
+                        "FunctionName: f, Description: d, DeadLetterQueue: {Type: SQS, TargetArn: '"
+                                + arnOf("q")
+                                + "'}")
+                .ok();
+        assertEquals(
+                Map.of(
+                        "lambda",
+                        "{'Description':'d','DeadLetterConfig':{'TargetArn':'%s'},'Runtime':'python3.11'}"
+                                .formatted(arnOf("q"))
+                                .replace('\'', '"')),
+                cluster.catalog.files.manifest(cluster.catalog.find(NAME).settings()).attributes());
+    }
+
+    @Test
+    void shouldRestoreTheDeadLetterQueueInARollback() {
+        cluster.berth("functions create f --dead-letter-queue", arnOf("first"), "--code", code)
+                .ok();
+        cluster.api("PUT", "f/configuration", "{'DeadLetterConfig':{}}").ok();
+        assertTrue(shown("f", "DeadLetterConfig").isMissingNode());
+        assertEquals("", cluster.events.fail(Target.of(TENANT, "f")).queue());
+        assertTrue(
+                cluster.berth("functions rollback f")
+                        .ok()
+                        .out()
+                        .contains("changed: dead-letter queue"));
+        assertEquals("first", cluster.events.fail(Target.of(TENANT, "f")).queue());
+    }
+
+    @Test
+    void shouldKeepAChangeThatAnotherMakesDuringAnUpdate() {
+        cluster.berth("functions create f").ok();
+        atStep(1, () -> cluster.api("PUT", "f/configuration", "{'Timeout':7}").ok());
+        cluster.berth("functions set f --memory 256 --per-sandbox 4").ok();
+        assertEquals(
+                List.of(7, 256, 4),
+                List.of(
+                        shown("f", "Timeout").asInt(),
+                        shown("f", "MemorySize").asInt(),
+                        cluster.catalog.find(NAME).perSandbox()));
+    }
+
+    @Test
+    void shouldNotRollBackAChangeThatItHasNotSeen() {
+        cluster.berth("functions create f").ok();
+        cluster.berth("functions set f --memory 256").ok();
+        atStep(1, () -> cluster.berth("functions set f --memory 512").ok());
+        assertFails(1, "at the same time", cluster.berth("functions rollback f"));
+        assertEquals(512, shown("f", "MemorySize").asInt());
+    }
+
+    @Test
+    void shouldChangeLimitsAndAliasesWithoutTheCodeStore() throws IOException {
+        cluster.create("f", code, ",'Tags':{'a':'b'}").ok();
+        final Map<String, byte[]> files = Map.copyOf(cluster.files);
+        cluster.files.clear();
+        cluster.berth("functions set f --memory 256").ok();
+        cluster.berth("functions publish f --alias live").ok();
+        cluster.files.putAll(files);
+        assertEquals("b", cluster.api("GET", "f", "").json().at("/Tags/a").asText());
+    }
+
+    @Test
+    void shouldUndoAnAliasWhoseProvisioningIsRejected() {
+        cluster.berth("functions create f").ok();
+        cluster.berth("functions publish f").ok();
+        atStep(2, () -> cluster.berth("functions set f --reserved 1").ok());
+        assertFails(1, "would exceed", cluster.berth("functions alias f live 1 --provisioned 5"));
+        assertEquals(404, cluster.shown("f:live").status());
+    }
+
+    @Test
+    void shouldReportOneErrorAsAStatusOrAsAnExitCode() {
+        cluster.berth("functions create f --code", code).ok();
+        cluster.berth("functions publish f --alias live").ok();
+        assertFails(409, "[live]", cluster.api("DELETE", "f:1", ""));
+        assertFails(1, "[live]", cluster.berth("functions delete f:1"));
+        assertFails(
+                400,
+                "only SQS",
+                cluster.api("PUT", "f/configuration", "{'DeadLetterConfig':{'TargetArn':'x'}}"));
+        assertFails(2, "only SQS", cluster.berth("functions set f --dead-letter-queue x"));
+    }
+
+    @Test
+    void shouldDeleteEventSettingsWithTheirAliasOrFunction() {
+        cluster.berth("functions create f").ok();
+        cluster.berth("functions publish f --alias live").ok();
+        cluster.berth("events config f --retries 0").ok();
+        cluster.berth("events config f:live --retries 1").ok();
+        cluster.api("DELETE", "f/aliases/live", "").ok();
+        assertEquals(
+                List.of(Target.of(TENANT, "f")),
+                cluster.catalog.events.store.configs(TENANT, "f").stream()
+                        .map(InvokeConfig::target)
+                        .toList());
+        cluster.berth("functions delete f").ok();
+        assertEquals(List.of(), cluster.catalog.events.store.configs(TENANT, "f"));
+    }
+
+    @Test
+    void shouldApplyOptionsOneByOneAtFeatureLevelTwo() throws IOException {
+        cluster.close();
+        cluster = new MemoryCluster(2);
+        assertEquals(
+                "1",
+                cluster.create("f", code, ",'Publish':true").ok().json().get("Version").asText());
+        cluster.berth("functions set f --per-sandbox 4 --bookings off").ok();
+        assertEquals(4, cluster.catalog.find(NAME).perSandbox());
+        assertEquals(BookingMode.OFF, cluster.catalog.find(NAME).bookings().mode());
+    }
+
+    @Test
+    void shouldRestoreTheReleaseWhenADeploymentFailsHalfWay() throws IOException {
+        cluster.deploy(code, "FunctionName: f", "FunctionName: g").ok();
+        assertFails(
+                1,
+                "release 1 was restored",
+                cluster.deploy(
+                        code,
+                        "FunctionName: f, MemorySize: 256",
+                        "FunctionName: g, ReservedConcurrentExecutions: 5000"));
+        assertEquals(128, shown("f", "MemorySize").asInt());
+    }
+
+    @Test
+    void shouldNotLetATemplateTakeOverAnotherFunction() throws IOException {
+        cluster.berth("functions create f").ok();
+        assertFails(
+                1,
+                "is not part of application shop",
+                cluster.deploy(code, "FunctionName: g", "FunctionName: f"));
+        assertEquals(404, cluster.shown("g").status());
+    }
+
+    @Test
+    void shouldKeepThreeVersionsOfAnApplicationAndThoseOfOthers() throws IOException {
+        cluster.deploy(code, "FunctionName: f").ok();
+        cluster.berth("functions publish f").ok();
+        for (int seconds = 3; seconds < 8; seconds++) {
+            cluster.deploy(code, "FunctionName: f, AutoPublishAlias: live, Timeout: " + seconds)
+                    .ok();
+        }
+        assertEquals(
+                List.of("$LATEST", "1", "3", "4", "5"),
+                cluster.catalog.read(NAME).versions().versions().stream()
+                        .map(Qualifier::name)
+                        .toList());
+    }
+
+    private void atStep(final int number, final Runnable other) {
+        final AtomicInteger steps = new AtomicInteger();
+        cluster.step =
+                () -> {
+                    if (steps.incrementAndGet() == number) {
+                        other.run();
+                    }
+                };
+    }
+
+    private JsonNode shown(final String function, final String field) {
+        return cluster.shown(function).ok().json().path(field);
+    }
+
+    private static void assertFails(final int status, final String text, final Result result) {
+        assertEquals(status, result.status(), result::toString);
+        assertTrue((result.out() + result.err()).contains(text), result::toString);
+    }
+}
