@@ -36,7 +36,7 @@ import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.DeployFunction;
 import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.placement.message.VersionMessages.ListVersions;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.CancelInvocationDecoder;
@@ -134,7 +134,9 @@ final class OperatorDecoder extends IngressDecoder {
 
     private InitialiseCell read(final InitialiseCellDecoder m) {
         return new InitialiseCell(
-                session, m.correlationId(), RecordFields.read(CellSettings.class, m, this::toInt));
+                session,
+                m.correlationId(),
+                RecordFields.read(ClusterSettings.class, m, this::toInt));
     }
 
     private CreateFunction read(final CreateFunctionDecoder m) {

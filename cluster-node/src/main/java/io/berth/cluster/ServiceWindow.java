@@ -1,7 +1,7 @@
 package io.berth.cluster;
 
 import io.berth.placement.view.CallJournal;
-import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.ClusterOverview;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class ServiceWindow implements ServiceProgress {
     private Thread service;
     private volatile long position = -1;
     private volatile long workedNs;
-    private CellOverview last;
+    private ClusterOverview last;
     private long lastNs = System.nanoTime() - FRESH_NS;
 
     /** Runs pending queries. Called on the service's thread between log entries. */
@@ -109,7 +109,7 @@ public final class ServiceWindow implements ServiceProgress {
     }
 
     /** Returns an overview, or null if the service has not started or took over a second. */
-    public synchronized CellOverview overview() {
+    public synchronized ClusterOverview overview() {
         if (position >= 0 && System.nanoTime() - lastNs >= FRESH_NS) {
             last = ask((journal, certifier) -> journal.overview(), WAIT_MS);
             lastNs = System.nanoTime();

@@ -1,11 +1,11 @@
 package io.berth.cluster;
 
-import io.berth.placement.view.CellDirectory;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 
 /** A worker and the key that signs its placements, which is null if this node has none. */
-public record WorkerContact(CellDirectory.Worker worker, KeyFile.Entry key) {
+public record WorkerContact(ClusterDirectory.Worker worker, KeyFile.Entry key) {
     /** Returns the {@code host:port} of the worker's control service. */
     public String address() {
         final String endpoint = worker.endpoint();

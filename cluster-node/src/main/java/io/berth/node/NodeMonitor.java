@@ -12,7 +12,7 @@ import io.berth.node.member.NodeStatus;
 import io.berth.node.repair.NodeIntegrity;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.CodeKeeper;
-import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.ClusterOverview;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -80,7 +80,7 @@ final class NodeMonitor implements Monitored {
     }
 
     /** Returns the cluster overview, or null if it is unavailable. */
-    private CellOverview overview() {
+    private ClusterOverview overview() {
         final ServiceWindow window = service;
         return window == null ? null : window.overview();
     }
@@ -94,7 +94,7 @@ final class NodeMonitor implements Monitored {
         samples.add(
                 "berth_node_members", "Configured number of nodes", configuration.members().size());
         collectIntegrity(samples);
-        final CellOverview cell = overview();
+        final ClusterOverview cell = overview();
         if (service == null) {
             return;
         }
@@ -118,10 +118,10 @@ final class NodeMonitor implements Monitored {
                 "Commit position of the Raft log",
                 status.commitPosition());
         if (cell != null) {
-            CellMetrics.addCounts(samples, cell);
+            ClusterMetrics.addCounts(samples, cell);
             if (status.isLeader()) {
-                CellMetrics.addState(samples, cell);
-                CellMetrics.addLoad(samples, cell);
+                ClusterMetrics.addState(samples, cell);
+                ClusterMetrics.addLoad(samples, cell);
             }
         }
     }

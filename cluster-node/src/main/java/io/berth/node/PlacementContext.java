@@ -94,7 +94,7 @@ public final class PlacementContext extends GroupContext {
 
     @Override
     protected AutoCloseable startKeepers() {
-        final CellInitialiser initialiser = CellInitialiser.startFor(this);
+        final ClusterInitialiser initialiser = ClusterInitialiser.startFor(this);
         code = new CodeKeeper(this).start();
         final HintSender hints = new HintSender(window, code.store()).start();
         final AccessKeeper access = AccessKeeper.startFor(this);

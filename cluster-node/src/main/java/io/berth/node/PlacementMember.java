@@ -15,7 +15,7 @@ import io.berth.node.control.ActivityRoute;
 import io.berth.node.control.AttemptRoute;
 import io.berth.node.control.AuditRoute;
 import io.berth.node.control.CapacityRoute;
-import io.berth.node.control.CellLogsRoute;
+import io.berth.node.control.ClusterLogsRoute;
 import io.berth.node.control.ControlServer;
 import io.berth.node.control.FunctionsRoute;
 import io.berth.node.control.HealthRoute;
@@ -72,7 +72,7 @@ final class PlacementMember implements GroupMember {
         final CodeKeeper code = context.code().orElseThrow();
         final ServiceWindow window = context.window();
         control.serveCode(code);
-        final CellLogsRoute logs = new CellLogsRoute(window);
+        final ClusterLogsRoute logs = new ClusterLogsRoute(window);
         control.route(LogQuery.PATH, logs);
         control.route(LogScan.PATH, logs::serveScan);
         control.route(LogNote.PATH, new LogNoteRoute(window));

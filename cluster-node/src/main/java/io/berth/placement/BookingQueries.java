@@ -7,9 +7,9 @@ import io.berth.placement.message.OperatorPages.HeldCallsPage;
 import io.berth.placement.message.OperatorPages.InvocationDescription;
 import io.berth.placement.message.OperatorPages.InvocationPage;
 import io.berth.placement.message.Preface;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
@@ -40,9 +40,9 @@ public final class BookingQueries {
         return new Preface.OfStatus(
                 state.openBookings.granted(),
                 state.openBookings.running(),
-                state.cell.get(CellTable.LATER_RUNS),
-                state.cell.get(CellTable.BOOKED_COMPLETED),
-                state.cell.get(CellTable.BOOKED_FAILED));
+                state.cell.get(ClusterTable.LATER_RUNS),
+                state.cell.get(ClusterTable.BOOKED_COMPLETED),
+                state.cell.get(ClusterTable.BOOKED_FAILED));
     }
 
     Preface.OfFunctions of(final FunctionPage page) {
@@ -51,7 +51,7 @@ public final class BookingQueries {
         }
         final List<Preface.FunctionBookings> shown = new ArrayList<>();
         for (final FunctionDescription one : page.items) {
-            final int function = CellIds.index(one.functionId());
+            final int function = ClusterIds.index(one.functionId());
             shown.add(
                     new Preface.FunctionBookings(
                             one.functionId(),
@@ -70,7 +70,7 @@ public final class BookingQueries {
         }
         final List<Preface.Booking> shown = new ArrayList<>();
         for (final InvocationDescription one : page.items) {
-            final int invocation = CellIds.index(one.invocationId());
+            final int invocation = ClusterIds.index(one.invocationId());
             if (core.bookings.isBooking(invocation)) {
                 shown.add(
                         new Preface.Booking(

@@ -5,8 +5,8 @@ import static io.berth.placement.state.RecordTable.NO_SESSION;
 
 import io.berth.placement.message.WorkerRequests.BookingRuns;
 import io.berth.placement.message.WorkerRequests.BookingUse;
-import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
@@ -138,11 +138,11 @@ public final class Bookings {
         final long later = growth(worker, WorkerTable.LATER_RUNS, use.laterRuns);
         final long completed = growth(worker, WorkerTable.BOOKED_COMPLETED, use.completed);
         final long failed = growth(worker, WorkerTable.BOOKED_FAILED, use.failed);
-        state.cell.add(CellTable.LATER_RUNS, later);
-        state.cell.add(CellTable.WARM_PLACEMENTS, later);
-        state.cell.add(CellTable.BOOKED_COMPLETED, completed);
-        state.cell.add(CellTable.COMPLETED, completed);
-        state.cell.add(CellTable.BOOKED_FAILED, failed);
+        state.cell.add(ClusterTable.LATER_RUNS, later);
+        state.cell.add(ClusterTable.WARM_PLACEMENTS, later);
+        state.cell.add(ClusterTable.BOOKED_COMPLETED, completed);
+        state.cell.add(ClusterTable.COMPLETED, completed);
+        state.cell.add(ClusterTable.BOOKED_FAILED, failed);
         core.observer.bookedRuns(later, completed, failed);
     }
 
@@ -219,7 +219,7 @@ public final class Bookings {
         final int tenant = state.functions.get(function, FunctionTable.TENANT);
         return state.tenants.get(tenant, TenantTable.QUEUED) > 0
                 || core.capacity.isContended()
-                || state.cell.get(CellTable.PROVISION_WAITERS) > 0
+                || state.cell.get(ClusterTable.PROVISION_WAITERS) > 0
                 || core.quotas.isExceeded(function);
     }
 

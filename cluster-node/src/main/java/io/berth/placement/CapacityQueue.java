@@ -3,7 +3,7 @@ package io.berth.placement;
 import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
@@ -24,7 +24,7 @@ final class CapacityQueue {
     private static final int NO_STAMP = -1;
     private static final int NONE_TRIED = -2;
 
-    // Values of CellTable.SCAN.
+    // Values of ClusterTable.SCAN.
     private static final int NO_SCAN = 0;
     private static final int SCAN_GOES_ON = 1;
     private static final int SCAN_ANEW = 2;
@@ -39,7 +39,7 @@ final class CapacityQueue {
     private final PlacementState state;
     private final FunctionTable functions;
     private final TenantTable tenants;
-    private final CellTable cell;
+    private final ClusterTable cell;
 
     CapacityQueue(final PlacementCore core) {
         this.core = core;
@@ -53,19 +53,19 @@ final class CapacityQueue {
 
     /** Returns whether any function waits for capacity. Only then are tenants charged. */
     boolean isContended() {
-        return cell.get(CellTable.CAPACITY_WAITERS) > 0;
+        return cell.get(ClusterTable.CAPACITY_WAITERS) > 0;
     }
 
     /** Returns whether the tenant may take free capacity without waiting for another round. */
     boolean mayTake(final int tenant) {
         return !isContended()
                 || core.roundRobin.hasDeficit(tenant)
-                || (cell.get(CellTable.HOLDERS) == 0 && !hasWork());
+                || (cell.get(ClusterTable.HOLDERS) == 0 && !hasWork());
     }
 
     /** Returns whether a tenant is gathering capacity, which blocks tenants without deficit. */
     boolean isHeld() {
-        return cell.get(CellTable.HOLDERS) > 0;
+        return cell.get(ClusterTable.HOLDERS) > 0;
     }
 
     boolean isWaiting(final int function) {
@@ -137,7 +137,7 @@ final class CapacityQueue {
 
     private void count(final int tenant, final int by) {
         tenants.add(tenant, TenantTable.CAPACITY_WAITERS, by);
-        cell.add(CellTable.CAPACITY_WAITERS, by);
+        cell.add(ClusterTable.CAPACITY_WAITERS, by);
     }
 
     private void join(final int tenant) {
@@ -169,7 +169,7 @@ final class CapacityQueue {
     }
 
     private boolean isSkipped(final int tenant) {
-        return tenants.get(tenant, TenantTable.SKIPPED_AT) == cell.get(CellTable.CAPACITY_STAMP);
+        return tenants.get(tenant, TenantTable.SKIPPED_AT) == cell.get(ClusterTable.CAPACITY_STAMP);
     }
 
     private void addSkipped(final int tenant) {
@@ -182,7 +182,7 @@ final class CapacityQueue {
 
     private void skip(final int tenant) {
         state.tenantQueue.remove(tenant);
-        tenants.set(tenant, TenantTable.SKIPPED_AT, cell.get(CellTable.CAPACITY_STAMP));
+        tenants.set(tenant, TenantTable.SKIPPED_AT, cell.get(ClusterTable.CAPACITY_STAMP));
         addSkipped(tenant);
     }
 
@@ -190,18 +190,18 @@ final class CapacityQueue {
 
     /** Requests a scan because capacity was freed or an idle sandbox became evictable. */
     void capacityAppeared() {
-        if (cell.get(CellTable.SCAN) != NO_SCAN) {
-            cell.set(CellTable.SCAN, SCAN_ANEW);
+        if (cell.get(ClusterTable.SCAN) != NO_SCAN) {
+            cell.set(ClusterTable.SCAN, SCAN_ANEW);
         } else {
             restart();
         }
     }
 
     private void restart() {
-        cell.set(CellTable.SCAN, NO_SCAN);
+        cell.set(ClusterTable.SCAN, NO_SCAN);
         if (isContended()) {
-            cell.add(CellTable.CAPACITY_STAMP, 1);
-            cell.set(CellTable.HOLDERS, 0);
+            cell.add(ClusterTable.CAPACITY_STAMP, 1);
+            cell.set(ClusterTable.HOLDERS, 0);
             state.tenantQueue.takeBack(CELL);
         }
     }
@@ -210,7 +210,7 @@ final class CapacityQueue {
         final int tried = state.capacityWaiters.firstAside(tenant);
         if (tried != NONE
                 && tenants.get(tenant, TenantTable.TRIED_STAMP) >> RETRY_BITS
-                        != cell.get(CellTable.CAPACITY_STAMP)) {
+                        != cell.get(ClusterTable.CAPACITY_STAMP)) {
             retry(tenant);
         }
     }
@@ -220,7 +220,7 @@ final class CapacityQueue {
      * alone determines whether a function counts as tried, also after a snapshot is loaded.
      */
     private long tryStamp(final int tenant) {
-        return cell.get(CellTable.CAPACITY_STAMP) << RETRY_BITS
+        return cell.get(ClusterTable.CAPACITY_STAMP) << RETRY_BITS
                 | tenants.get(tenant, TenantTable.RETRIES) >> 1;
     }
 
@@ -244,7 +244,7 @@ final class CapacityQueue {
     // ---- the scan
 
     boolean hasWork() {
-        return hasNext() || cell.get(CellTable.SCAN) == SCAN_ANEW;
+        return hasNext() || cell.get(ClusterTable.SCAN) == SCAN_ANEW;
     }
 
     /**
@@ -253,19 +253,20 @@ final class CapacityQueue {
      */
     void entryOver() {
         if (hasNext()) {
-            if (cell.get(CellTable.SCAN) == NO_SCAN) {
-                cell.set(CellTable.SCAN, SCAN_GOES_ON);
+            if (cell.get(ClusterTable.SCAN) == NO_SCAN) {
+                cell.set(ClusterTable.SCAN, SCAN_GOES_ON);
             }
-        } else if (cell.get(CellTable.SCAN) == SCAN_GOES_ON) {
-            cell.set(CellTable.SCAN, NO_SCAN);
+        } else if (cell.get(ClusterTable.SCAN) == SCAN_GOES_ON) {
+            cell.set(ClusterTable.SCAN, NO_SCAN);
         }
     }
 
     private boolean hasNext() {
         final int tenant = state.tenantQueue.first();
         return tenant != NONE
-                && (cell.get(CellTable.HOLDERS) == 0
-                        || tenants.get(tenant, TenantTable.QUEUE_KEY) <= cell.get(CellTable.ROUND));
+                && (cell.get(ClusterTable.HOLDERS) == 0
+                        || tenants.get(tenant, TenantTable.QUEUE_KEY)
+                                <= cell.get(ClusterTable.ROUND));
     }
 
     /** Removes and returns the next function to try, or returns -1 if this step found none. */
@@ -289,7 +290,7 @@ final class CapacityQueue {
         if (state.tenantQueue.first() != tenant) {
             return NONE;
         }
-        if (tenants.get(tenant, TenantTable.QUEUE_KEY) > cell.get(CellTable.ROUND)) {
+        if (tenants.get(tenant, TenantTable.QUEUE_KEY) > cell.get(ClusterTable.ROUND)) {
             core.roundRobin.advanceTo(tenant);
         }
         leave(function);
@@ -315,9 +316,9 @@ final class CapacityQueue {
         if ((periods & 1) != 0) {
             unhold(tenant);
         } else if (tenants.get(tenant, TenantTable.HOLDS_AT)
-                != cell.get(CellTable.CAPACITY_STAMP)) {
-            tenants.set(tenant, TenantTable.HOLDS_AT, cell.get(CellTable.CAPACITY_STAMP));
-            cell.add(CellTable.HOLDERS, 1);
+                != cell.get(ClusterTable.CAPACITY_STAMP)) {
+            tenants.set(tenant, TenantTable.HOLDS_AT, cell.get(ClusterTable.CAPACITY_STAMP));
+            cell.add(ClusterTable.HOLDERS, 1);
         }
     }
 
@@ -327,12 +328,12 @@ final class CapacityQueue {
      */
     private long sinceGatheredNs(final long periodNs) {
         final long nowNs = state.nowNs();
-        if (cell.get(CellTable.GATHER_BASE_NS) == 0
-                || nowNs - cell.get(CellTable.GATHER_SEEN_NS) > 2 * periodNs) {
-            cell.set(CellTable.GATHER_BASE_NS, nowNs);
+        if (cell.get(ClusterTable.GATHER_BASE_NS) == 0
+                || nowNs - cell.get(ClusterTable.GATHER_SEEN_NS) > 2 * periodNs) {
+            cell.set(ClusterTable.GATHER_BASE_NS, nowNs);
         }
-        cell.set(CellTable.GATHER_SEEN_NS, nowNs);
-        return nowNs - cell.get(CellTable.GATHER_BASE_NS);
+        cell.set(ClusterTable.GATHER_SEEN_NS, nowNs);
+        return nowNs - cell.get(ClusterTable.GATHER_BASE_NS);
     }
 
     /** Returns whether the tenant has started gathering capacity and has not yet received any. */
@@ -344,7 +345,7 @@ final class CapacityQueue {
     void gathered(final int tenant) {
         if (isGathering(tenant)) {
             tenants.set(tenant, TenantTable.GATHERS_SINCE_NS, 0);
-            cell.set(CellTable.GATHER_BASE_NS, 0);
+            cell.set(ClusterTable.GATHER_BASE_NS, 0);
         }
     }
 
@@ -356,8 +357,8 @@ final class CapacityQueue {
     }
 
     private void unhold(final int tenant) {
-        if (tenants.get(tenant, TenantTable.HOLDS_AT) == cell.get(CellTable.CAPACITY_STAMP)) {
-            cell.add(CellTable.HOLDERS, -1);
+        if (tenants.get(tenant, TenantTable.HOLDS_AT) == cell.get(ClusterTable.CAPACITY_STAMP)) {
+            cell.add(ClusterTable.HOLDERS, -1);
         }
         tenants.set(tenant, TenantTable.HOLDS_AT, NO_STAMP);
     }

@@ -1,6 +1,6 @@
 package io.berth.placement;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
@@ -246,7 +246,7 @@ public final class ConcurrencyLimits {
         if (isReserved(function)) {
             tenants.add(tenant, TenantTable.RESERVED_IN_FLIGHT, by);
         }
-        state.cell.add(CellTable.IN_FLIGHT, by);
+        state.cell.add(ClusterTable.IN_FLIGHT, by);
     }
 
     /** Changes a live function's reservation and moves its held slots to the matching total. */

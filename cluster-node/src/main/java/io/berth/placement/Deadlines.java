@@ -8,7 +8,7 @@ import static io.berth.placement.state.DeadlineQueue.SANDBOX;
 import static io.berth.placement.state.DeadlineQueue.SUSPECT;
 import static io.berth.placement.state.DeadlineQueue.WORKER;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.PlacementState;
 
@@ -80,13 +80,13 @@ final class Deadlines {
     }
 
     void fired(final long timerId) {
-        if (timerId == state.cell.get(CellTable.TIMER_ID)) {
-            state.cell.set(CellTable.TIMER_ARMED, 0);
+        if (timerId == state.cell.get(ClusterTable.TIMER_ID)) {
+            state.cell.set(ClusterTable.TIMER_ARMED, 0);
         }
     }
 
     void disarm() {
-        state.cell.set(CellTable.TIMER_ARMED, 0);
+        state.cell.set(ClusterTable.TIMER_ARMED, 0);
     }
 
     void arm() {
@@ -94,13 +94,13 @@ final class Deadlines {
         if (wakeNs == Long.MAX_VALUE) {
             return;
         }
-        final CellTable cell = state.cell;
-        final boolean isArmed = cell.get(CellTable.TIMER_ARMED) == 1;
-        if (!isArmed || wakeNs <= cell.get(CellTable.ARMED_AT_NS) - REARM_NS) {
-            cell.set(CellTable.TIMER_ARMED, 1);
-            cell.set(CellTable.ARMED_AT_NS, wakeNs);
-            cell.add(CellTable.TIMER_ID, 1);
-            core.output.scheduleTimer(cell.get(CellTable.TIMER_ID), wakeNs - state.nowNs());
+        final ClusterTable cell = state.cell;
+        final boolean isArmed = cell.get(ClusterTable.TIMER_ARMED) == 1;
+        if (!isArmed || wakeNs <= cell.get(ClusterTable.ARMED_AT_NS) - REARM_NS) {
+            cell.set(ClusterTable.TIMER_ARMED, 1);
+            cell.set(ClusterTable.ARMED_AT_NS, wakeNs);
+            cell.add(ClusterTable.TIMER_ID, 1);
+            core.output.scheduleTimer(cell.get(ClusterTable.TIMER_ID), wakeNs - state.nowNs());
         }
     }
 

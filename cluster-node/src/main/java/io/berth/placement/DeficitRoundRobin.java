@@ -1,6 +1,6 @@
 package io.berth.placement;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
 
@@ -17,7 +17,7 @@ public final class DeficitRoundRobin {
     private final PlacementCore core;
     private final PlacementState state;
     private final TenantTable tenants;
-    private final CellTable cell;
+    private final ClusterTable cell;
 
     DeficitRoundRobin(final PlacementCore core) {
         this.core = core;
@@ -27,7 +27,7 @@ public final class DeficitRoundRobin {
     }
 
     boolean hasDeficit(final int tenant) {
-        return tenants.get(tenant, TenantTable.NEXT_ROUND) <= cell.get(CellTable.ROUND);
+        return tenants.get(tenant, TenantTable.NEXT_ROUND) <= cell.get(ClusterTable.ROUND);
     }
 
     /** Returns the tenant's credit per round, in MB. */
@@ -39,7 +39,7 @@ public final class DeficitRoundRobin {
     public long deficitMb(final int tenant) {
         final long quantumMb = quantumMb(tenant);
         final long deficitMb = tenants.get(tenant, TenantTable.DEFICIT_MB);
-        final long rounds = cell.get(CellTable.ROUND) - tenants.get(tenant, TenantTable.ROUND);
+        final long rounds = cell.get(ClusterTable.ROUND) - tenants.get(tenant, TenantTable.ROUND);
         if (rounds <= 0 || deficitMb >= quantumMb) {
             return rounds > 0 ? quantumMb : deficitMb;
         }
@@ -62,7 +62,7 @@ public final class DeficitRoundRobin {
     }
 
     private void set(final int tenant, final long deficitMb) {
-        final long round = cell.get(CellTable.ROUND);
+        final long round = cell.get(ClusterTable.ROUND);
         tenants.set(tenant, TenantTable.DEFICIT_MB, deficitMb);
         tenants.set(tenant, TenantTable.ROUND, round);
         tenants.set(
@@ -75,7 +75,7 @@ public final class DeficitRoundRobin {
     /** Skips rounds until the tenant has deficit. Called when no tenant with deficit can start. */
     void advanceTo(final int tenant) {
         if (!hasDeficit(tenant)) {
-            cell.set(CellTable.ROUND, tenants.get(tenant, TenantTable.NEXT_ROUND));
+            cell.set(ClusterTable.ROUND, tenants.get(tenant, TenantTable.NEXT_ROUND));
         }
     }
 

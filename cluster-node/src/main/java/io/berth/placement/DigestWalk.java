@@ -3,8 +3,8 @@ package io.berth.placement;
 import static io.berth.placement.state.PlacementState.CELL;
 
 import io.berth.placement.message.OperatorMessages.DigestMarkReply;
-import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineHeap;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
@@ -29,7 +29,7 @@ public final class DigestWalk {
 
     private final PlacementCore core;
     private final PlacementState state;
-    private final CellTable cell;
+    private final ClusterTable cell;
     private final RecordTable[] tables;
     private final int slotPart;
     private final int laterPart;
@@ -67,16 +67,16 @@ public final class DigestWalk {
             final long correlationId,
             final long entries,
             final StateDigest rolling) {
-        if (cell.get(CellTable.MARK_PART) == NO_WALK && records() <= MAX_RECORDS) {
+        if (cell.get(ClusterTable.MARK_PART) == NO_WALK && records() <= MAX_RECORDS) {
             publish(sessionId, correlationId, entries, rolling.value(), StructuralDigest.of(state));
             return;
         }
-        cell.set(CellTable.MARK_SESSION, sessionId);
-        cell.set(CellTable.MARK_CORRELATION, correlationId);
-        if (cell.get(CellTable.MARK_PART) == NO_WALK) {
-            cell.set(CellTable.MARK_PART, 1);
-            cell.set(CellTable.MARK_AT, 0);
-            cell.set(CellTable.MARK_HASH, StateDigest.START);
+        cell.set(ClusterTable.MARK_SESSION, sessionId);
+        cell.set(ClusterTable.MARK_CORRELATION, correlationId);
+        if (cell.get(ClusterTable.MARK_PART) == NO_WALK) {
+            cell.set(ClusterTable.MARK_PART, 1);
+            cell.set(ClusterTable.MARK_AT, 0);
+            cell.set(ClusterTable.MARK_HASH, StateDigest.START);
         }
     }
 
@@ -111,42 +111,42 @@ public final class DigestWalk {
     // ---- the walk
 
     boolean hasWork() {
-        return cell.get(CellTable.MARK_PART) != NO_WALK;
+        return cell.get(ClusterTable.MARK_PART) != NO_WALK;
     }
 
     /** Continues the walk at the end of a log entry, and publishes the digest once complete. */
     void step(final long entries, final StateDigest rolling) {
-        digest.reset(cell.get(CellTable.MARK_HASH));
+        digest.reset(cell.get(ClusterTable.MARK_HASH));
         int left = MAX_RECORDS;
-        while (left > 0 && cell.get(CellTable.MARK_PART) != NO_WALK) {
+        while (left > 0 && cell.get(ClusterTable.MARK_PART) != NO_WALK) {
             left -= take(left);
         }
-        cell.set(CellTable.MARK_HASH, digest.value());
-        if (cell.get(CellTable.MARK_PART) == NO_WALK) {
-            final long sessionId = cell.get(CellTable.MARK_SESSION);
-            final long correlationId = cell.get(CellTable.MARK_CORRELATION);
-            cell.set(CellTable.MARK_SESSION, RecordTable.NO_SESSION);
-            cell.set(CellTable.MARK_CORRELATION, 0);
-            cell.set(CellTable.MARK_HASH, 0);
+        cell.set(ClusterTable.MARK_HASH, digest.value());
+        if (cell.get(ClusterTable.MARK_PART) == NO_WALK) {
+            final long sessionId = cell.get(ClusterTable.MARK_SESSION);
+            final long correlationId = cell.get(ClusterTable.MARK_CORRELATION);
+            cell.set(ClusterTable.MARK_SESSION, RecordTable.NO_SESSION);
+            cell.set(ClusterTable.MARK_CORRELATION, 0);
+            cell.set(ClusterTable.MARK_HASH, 0);
             publish(sessionId, correlationId, entries, rolling.value(), digest.value());
         }
     }
 
     /** Digests about {@code most} records of the current part and returns how many it digested. */
     private int take(final int most) {
-        final int part = cell.get(CellTable.MARK_PART) - 1;
+        final int part = cell.get(ClusterTable.MARK_PART) - 1;
         final int end = sizeOf(part);
-        int at = cell.get(CellTable.MARK_AT);
+        int at = cell.get(ClusterTable.MARK_AT);
         int taken = 0;
         while (at < end && taken < most) {
             taken += add(part, at);
             at++;
         }
-        cell.set(CellTable.MARK_AT, at);
+        cell.set(ClusterTable.MARK_AT, at);
         if (at >= end && taken < most) {
             taken++;
-            cell.set(CellTable.MARK_AT, 0);
-            cell.set(CellTable.MARK_PART, part < lastPart() ? part + 2 : NO_WALK);
+            cell.set(ClusterTable.MARK_AT, 0);
+            cell.set(ClusterTable.MARK_PART, part < lastPart() ? part + 2 : NO_WALK);
             addEnd(part);
         }
         return taken;

@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
@@ -125,16 +125,16 @@ final class FairShares {
         final int tenant = tenantOf(function);
         return core.capacity.isContended()
                 && hasRivals(function)
-                && state.nowNs() >= state.cell.get(CellTable.TURNS_UNTIL_NS)
+                && state.nowNs() >= state.cell.get(ClusterTable.TURNS_UNTIL_NS)
                 && isWithinShare(tenant, 0, state.tenantMemory.weightOfOthers(tenant));
     }
 
     /** Suspends out-of-turn reuse while the function gathers capacity from protected sandboxes. */
     void gathers(final int function, final long untilNs) {
         if (hasRivals(function)
-                && untilNs > state.cell.get(CellTable.TURNS_UNTIL_NS)
+                && untilNs > state.cell.get(ClusterTable.TURNS_UNTIL_NS)
                 && !sparesKept(function)) {
-            state.cell.set(CellTable.TURNS_UNTIL_NS, untilNs);
+            state.cell.set(ClusterTable.TURNS_UNTIL_NS, untilNs);
         }
     }
 
@@ -174,7 +174,7 @@ final class FairShares {
 
     private boolean isWithinShare(final int tenant, final int moreMb, final long othersWeight) {
         final long shareMb =
-                state.cell.get(CellTable.TOTAL_MB)
+                state.cell.get(ClusterTable.TOTAL_MB)
                         * weightOf(tenant)
                         / (weightOf(tenant) + othersWeight);
         return tenants.get(tenant, TenantTable.HELD_MB) + moreMb <= shareMb;

@@ -1,7 +1,7 @@
 package io.berth.placement;
 
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
@@ -31,11 +31,11 @@ public final class HelloValidator {
             reason = RejectReason.NOT_INITIALISED;
             retryAfterNs = Limits.RETRY_HELLO_NS;
         } else if (sessionId == RecordTable.NO_SESSION
-                || !Limits.isIn(cellEpochSeen, 0, CellEpochs.MAX_EPOCH)) {
+                || !Limits.isIn(cellEpochSeen, 0, ClusterEpochs.MAX_EPOCH)) {
             reason = RejectReason.INVALID_ARGUMENT;
         } else if (isAheadOfState(cellEpochSeen, highestTokenSeen)) {
             reason = RejectReason.CELL_EPOCH_BEHIND;
-            retryAfterNs = isWorker ? 0 : CellEpochs.RETRY_PROOF_NS;
+            retryAfterNs = isWorker ? 0 : ClusterEpochs.RETRY_PROOF_NS;
             core.epochs.proved(cellEpochSeen, highestTokenSeen, isWorker);
         } else if (isWorker && isOfFormerEpoch(cellEpochSeen)) {
             reason = RejectReason.INCARNATION_DEAD;
@@ -62,7 +62,7 @@ public final class HelloValidator {
     /** Returns whether the peer saw a never-issued epoch or token: state regression (rule 2). */
     private boolean isAheadOfState(final long cellEpochSeen, final long highestTokenSeen) {
         final long newest =
-                CellIds.token(state.cellEpoch(), state.cell.get(CellTable.TOKEN_COUNTER));
+                ClusterIds.token(state.cellEpoch(), state.cell.get(ClusterTable.TOKEN_COUNTER));
         return highestTokenSeen > newest || cellEpochSeen > state.cellEpoch();
     }
 }

@@ -8,9 +8,9 @@ import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.InvokeFlags.MAY_BOOK;
 
 import io.berth.placement.message.ClientRequests.Invoke;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
@@ -117,9 +117,9 @@ final class Invocations {
     }
 
     private long nextArrival() {
-        final CellTable cell = state.cell;
-        cell.add(CellTable.ARRIVAL_COUNTER, 1);
-        return cell.get(CellTable.ARRIVAL_COUNTER);
+        final ClusterTable cell = state.cell;
+        cell.add(ClusterTable.ARRIVAL_COUNTER, 1);
+        return cell.get(ClusterTable.ARRIVAL_COUNTER);
     }
 
     private void countQueued(final int function, final int by) {
@@ -127,7 +127,7 @@ final class Invocations {
         functions.add(function, FunctionTable.QUEUED, by);
         state.tenants.add(tenant, TenantTable.QUEUED, by);
         state.tenantMemory.recount(tenant);
-        state.cell.add(CellTable.QUEUED, by);
+        state.cell.add(ClusterTable.QUEUED, by);
     }
 
     /** Grants a slot and issues its token. Every grant goes through this method. */
@@ -136,10 +136,10 @@ final class Invocations {
         if (table.get(invocation, InvocationTable.STATE) == QUEUED) {
             leaveQueue(invocation);
         }
-        final CellTable cell = state.cell;
-        final long counter = cell.get(CellTable.TOKEN_COUNTER) + 1;
-        cell.set(CellTable.TOKEN_COUNTER, counter);
-        final long token = CellIds.token(state.cellEpoch(), counter);
+        final ClusterTable cell = state.cell;
+        final long counter = cell.get(ClusterTable.TOKEN_COUNTER) + 1;
+        cell.set(ClusterTable.TOKEN_COUNTER, counter);
+        final long token = ClusterIds.token(state.cellEpoch(), counter);
         final boolean isHot =
                 kind != PlacementKind.COLD
                         && state.nowNs() - state.sandboxes.get(sandbox, SandboxTable.SINCE_NS)
@@ -169,13 +169,13 @@ final class Invocations {
     }
 
     private void countPlacement(final PlacementKind kind) {
-        final CellTable cell = state.cell;
+        final ClusterTable cell = state.cell;
         if (kind == PlacementKind.WARM) {
-            cell.add(CellTable.WARM_PLACEMENTS, 1);
+            cell.add(ClusterTable.WARM_PLACEMENTS, 1);
         } else if (kind == PlacementKind.COLD) {
-            cell.add(CellTable.COLD_PLACEMENTS, 1);
+            cell.add(ClusterTable.COLD_PLACEMENTS, 1);
         } else {
-            cell.add(CellTable.QUEUED_PLACEMENTS, 1);
+            cell.add(ClusterTable.QUEUED_PLACEMENTS, 1);
         }
     }
 
@@ -446,11 +446,11 @@ final class Invocations {
     /** Finishes an invocation. {@code token} is 0 if its run certainly never started. */
     void finish(final int invocation, final InvocationState end, final long token) {
         final int client = table.get(invocation, InvocationTable.CLIENT);
-        final CellTable cell = state.cell;
+        final ClusterTable cell = state.cell;
         if (end == InvocationState.COMPLETED) {
-            cell.add(CellTable.COMPLETED, 1);
+            cell.add(ClusterTable.COMPLETED, 1);
         } else if (end == InvocationState.LOST) {
-            cell.add(CellTable.LOST, 1);
+            cell.add(ClusterTable.LOST, 1);
         }
         if (client != NONE && token != 0 && core.bookings.isBooking(invocation)) {
             finishBooking(invocation, end, Bookings.NOT_KNOWN);

@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import io.berth.placement.message.Preface;
 import io.berth.placement.message.WorkerMessages.LongLease;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.WorkerTable;
@@ -44,7 +44,7 @@ public final class Leases {
         if (!Limits.isIn(leaseNs, shortestNs, Math.max(shortestNs, LONGEST_NS))) {
             return RejectReason.INVALID_ARGUMENT;
         }
-        state.cell.set(CellTable.LEASE_EXTRA_NS, leaseNs - shortestNs);
+        state.cell.set(ClusterTable.LEASE_EXTRA_NS, leaseNs - shortestNs);
         return RejectReason.NONE;
     }
 
@@ -80,6 +80,6 @@ public final class Leases {
     }
 
     private long extraNs() {
-        return state.cell.get(CellTable.LEASE_EXTRA_NS);
+        return state.cell.get(ClusterTable.LEASE_EXTRA_NS);
     }
 }

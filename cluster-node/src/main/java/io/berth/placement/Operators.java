@@ -14,8 +14,8 @@ import io.berth.placement.message.OperatorPages.Page;
 import io.berth.placement.message.OperatorPages.TenantPage;
 import io.berth.placement.message.OperatorPages.WorkerPage;
 import io.berth.placement.message.OperatorRequests;
-import io.berth.placement.state.CellSettings;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterSettings;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FleetCounts;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
@@ -64,7 +64,7 @@ public final class Operators {
     // ---- cluster
 
     public void initialise(
-            final long sessionId, final long correlationId, final CellSettings settings) {
+            final long sessionId, final long correlationId, final ClusterSettings settings) {
         if (state.isInitialised()) {
             final boolean isSame = state.settings.equals(settings);
             answer(
@@ -78,8 +78,8 @@ public final class Operators {
         } else {
             state.apply(settings);
             core.cellPolicy.apply(PolicySettings.defaults(settings.bestOf()));
-            state.cell.set(CellTable.CELL_EPOCH, FIRST_CELL_EPOCH);
-            state.cell.set(CellTable.RANDOM_STATE, settings.seed());
+            state.cell.set(ClusterTable.CELL_EPOCH, FIRST_CELL_EPOCH);
+            state.cell.set(ClusterTable.RANDOM_STATE, settings.seed());
             answer(sessionId, correlationId, 0, 0, RejectReason.NONE);
         }
     }
@@ -461,7 +461,7 @@ public final class Operators {
     // ---- counts
 
     public OperatorMessages.Status status(final long entries, final long rollingDigest) {
-        final CellTable cell = state.cell;
+        final ClusterTable cell = state.cell;
         final FleetCounts fleet = state.fleet;
         return new OperatorMessages.Status(
                 state.isInitialised(),
@@ -479,15 +479,15 @@ public final class Operators {
                 fleet.sandboxes(SandboxState.BUSY),
                 fleet.sandboxes(SandboxState.STOPPING),
                 fleet.sandboxes(SandboxState.LOST) + fleet.sandboxes(SandboxState.STUCK),
-                cell.get(CellTable.QUEUED),
-                cell.get(CellTable.IN_FLIGHT),
-                cell.get(CellTable.WARM_PLACEMENTS),
-                cell.get(CellTable.COLD_PLACEMENTS),
-                cell.get(CellTable.QUEUED_PLACEMENTS),
-                cell.get(CellTable.REJECTED),
-                cell.get(CellTable.COMPLETED),
-                cell.get(CellTable.LOST),
-                cell.get(CellTable.REPAIRS),
-                cell.get(CellTable.IGNORED));
+                cell.get(ClusterTable.QUEUED),
+                cell.get(ClusterTable.IN_FLIGHT),
+                cell.get(ClusterTable.WARM_PLACEMENTS),
+                cell.get(ClusterTable.COLD_PLACEMENTS),
+                cell.get(ClusterTable.QUEUED_PLACEMENTS),
+                cell.get(ClusterTable.REJECTED),
+                cell.get(ClusterTable.COMPLETED),
+                cell.get(ClusterTable.LOST),
+                cell.get(ClusterTable.REPAIRS),
+                cell.get(ClusterTable.IGNORED));
     }
 }

@@ -39,7 +39,7 @@ public final class PlacementCore {
     final Sweeps sweeps;
     final Deadlines deadlines;
     public final Operators operators;
-    public final CellPolicy cellPolicy;
+    public final ClusterPolicy cellPolicy;
     public final WorkerDrains workerDrains;
     public final InvocationQueries invocationQueries;
     public final BookingQueries bookingQueries;
@@ -49,7 +49,7 @@ public final class PlacementCore {
     final CapacityQueue capacity;
     public final WarmPool warm;
     final SandboxDemand demand;
-    public final CellEpochs epochs;
+    public final ClusterEpochs epochs;
     public final HelloValidator hellos;
     public final WorkerLoads loads = new WorkerLoads(this);
     final CpuGate cpuGate = new CpuGate(this);
@@ -92,13 +92,13 @@ public final class PlacementCore {
         sweeps = new Sweeps(this);
         deadlines = new Deadlines(this);
         operators = new Operators(this);
-        cellPolicy = new CellPolicy(this);
+        cellPolicy = new ClusterPolicy(this);
         workerDrains = new WorkerDrains(this);
         invocationQueries = new InvocationQueries(this);
         bookingQueries = new BookingQueries(this);
         waitReason = new WaitReason(this);
         digestWalk = new DigestWalk(this);
-        epochs = new CellEpochs(this);
+        epochs = new ClusterEpochs(this);
         hellos = new HelloValidator(this);
     }
 

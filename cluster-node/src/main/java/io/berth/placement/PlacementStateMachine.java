@@ -7,8 +7,8 @@ import io.berth.placement.message.IngressMessage;
 import io.berth.placement.snapshot.SnapshotException;
 import io.berth.placement.snapshot.SnapshotLoader;
 import io.berth.placement.snapshot.SnapshotSink;
-import io.berth.placement.state.CellSettings;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterSettings;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
@@ -80,7 +80,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
 
     @Override
     public boolean hasQueued() {
-        return state.cell.get(CellTable.QUEUED) > 0;
+        return state.cell.get(ClusterTable.QUEUED) > 0;
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     }
 
     /** Returns the cluster settings, or null before initialisation. */
-    public CellSettings settings() {
+    public ClusterSettings settings() {
         return state.settings;
     }
 
@@ -129,7 +129,8 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
 
     @Override
     public long bookedRuns() {
-        return state.cell.get(CellTable.BOOKED_COMPLETED) + state.cell.get(CellTable.BOOKED_FAILED);
+        return state.cell.get(ClusterTable.BOOKED_COMPLETED)
+                + state.cell.get(ClusterTable.BOOKED_FAILED);
     }
 
     @Override
@@ -267,7 +268,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         raiseLevel(featureLevel);
         core.epochs.onTerm(restoredEpoch);
         state.time.firstOfTerm(timestampNs);
-        state.cell.set(CellTable.LEADERSHIP_TERM_ID, leadershipTermId);
+        state.cell.set(ClusterTable.LEADERSHIP_TERM_ID, leadershipTermId);
         core.deadlines.disarm();
         entries.end();
     }
@@ -305,7 +306,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
     public void undecodable(final long timestampNs, final long sessionId, final int templateId) {
         entries.begin(4, timestampNs);
         digest.add(sessionId).add(templateId);
-        state.cell.add(CellTable.UNDECODABLE, 1);
+        state.cell.add(ClusterTable.UNDECODABLE, 1);
         entries.end();
     }
 
@@ -334,7 +335,7 @@ public final class PlacementStateMachine implements PlacementCommands, StateMach
         raiseLevel(featureLevel);
         core.epochs.onTerm(restoredEpoch);
         state.time.firstOfTerm(timestampNs);
-        state.cell.set(CellTable.LEADERSHIP_TERM_ID, leadershipTermId);
+        state.cell.set(ClusterTable.LEADERSHIP_TERM_ID, leadershipTermId);
         entries.endSkipped();
     }
 

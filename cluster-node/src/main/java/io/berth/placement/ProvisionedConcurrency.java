@@ -3,7 +3,7 @@ package io.berth.placement;
 import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
@@ -45,7 +45,7 @@ public final class ProvisionedConcurrency {
     private final FunctionTable functions;
     private final SandboxTable sandboxes;
     private final WorkerTable workers;
-    private final CellTable cell;
+    private final ClusterTable cell;
 
     ProvisionedConcurrency(final PlacementCore core) {
         this.core = core;
@@ -294,29 +294,29 @@ public final class ProvisionedConcurrency {
     }
 
     private void countWaiters(final int by) {
-        final int waiters = cell.get(CellTable.PROVISION_WAITERS) + by;
-        cell.set(CellTable.PROVISION_WAITERS, waiters);
-        if (cell.get(CellTable.PROVISION_CREDITS) > waiters) {
-            cell.set(CellTable.PROVISION_CREDITS, waiters);
+        final int waiters = cell.get(ClusterTable.PROVISION_WAITERS) + by;
+        cell.set(ClusterTable.PROVISION_WAITERS, waiters);
+        if (cell.get(ClusterTable.PROVISION_CREDITS) > waiters) {
+            cell.set(ClusterTable.PROVISION_CREDITS, waiters);
         }
     }
 
     /** Schedules a retry of all waiting functions after capacity was freed. */
     void capacityAppeared() {
-        cell.set(CellTable.PROVISION_CREDITS, cell.get(CellTable.PROVISION_WAITERS));
+        cell.set(ClusterTable.PROVISION_CREDITS, cell.get(ClusterTable.PROVISION_WAITERS));
     }
 
     /** Schedules a retry of one waiting function after a sandbox became evictable. */
     void idleAppeared() {
-        final int credits = cell.get(CellTable.PROVISION_CREDITS);
-        if (credits < cell.get(CellTable.PROVISION_WAITERS)) {
-            cell.set(CellTable.PROVISION_CREDITS, credits + 1);
+        final int credits = cell.get(ClusterTable.PROVISION_CREDITS);
+        if (credits < cell.get(ClusterTable.PROVISION_WAITERS)) {
+            cell.set(ClusterTable.PROVISION_CREDITS, credits + 1);
         }
     }
 
     boolean hasWork() {
-        return cell.get(CellTable.PROVISION_HEAD) != NONE
-                || cell.get(CellTable.PROVISION_CREDITS) > 0;
+        return cell.get(ClusterTable.PROVISION_HEAD) != NONE
+                || cell.get(ClusterTable.PROVISION_CREDITS) > 0;
     }
 
     void run() {
@@ -329,11 +329,13 @@ public final class ProvisionedConcurrency {
             leaveLists(function);
             serve(function);
         }
-        for (int i = 0; i < MAX_WAITERS_SERVED && cell.get(CellTable.PROVISION_CREDITS) > 0; i++) {
+        for (int i = 0;
+                i < MAX_WAITERS_SERVED && cell.get(ClusterTable.PROVISION_CREDITS) > 0;
+                i++) {
             if (!core.steps.areLeft()) {
                 return;
             }
-            cell.add(CellTable.PROVISION_CREDITS, -1);
+            cell.add(ClusterTable.PROVISION_CREDITS, -1);
             final int function = state.provisionWaiters.first(CELL);
             leaveLists(function);
             serve(function);
@@ -341,7 +343,7 @@ public final class ProvisionedConcurrency {
     }
 
     private boolean hasWorkAndSteps() {
-        return cell.get(CellTable.PROVISION_HEAD) != NONE && core.steps.areLeft();
+        return cell.get(ClusterTable.PROVISION_HEAD) != NONE && core.steps.areLeft();
     }
 
     private void serve(final int function) {

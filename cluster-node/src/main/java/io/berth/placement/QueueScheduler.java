@@ -8,7 +8,7 @@ import static io.berth.placement.state.PlacementState.CELL;
 import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.message.ClientRequests.Invoke;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.IndexList;
@@ -126,7 +126,7 @@ final class QueueScheduler {
     }
 
     boolean hasWork() {
-        return state.cell.get(CellTable.TENANT_WORK_HEAD) != NONE || core.capacity.hasWork();
+        return state.cell.get(ClusterTable.TENANT_WORK_HEAD) != NONE || core.capacity.hasWork();
     }
 
     /** Repositions the function after the head or tail of its queue may have changed. */

@@ -6,7 +6,7 @@ import static io.berth.placement.state.InvocationTable.RUNS;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.wire.InvokeFlags.MAY_BOOK;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.IndexList;
 import io.berth.placement.state.InvocationTable;
@@ -287,7 +287,7 @@ final class Recalls {
     private int findForRoom() {
         final int size = state.candidates.size();
         final int memoryMb = functions.get(function, FunctionTable.MEMORY_MB);
-        int candidate = size == 0 ? 0 : (int) (state.cell.get(CellTable.ARRIVAL_COUNTER) % size);
+        int candidate = size == 0 ? 0 : (int) (state.cell.get(ClusterTable.ARRIVAL_COUNTER) % size);
         int best = NONE;
         long bestMb = -1;
         final boolean sparesKept = core.shares.sparesKept(function);

@@ -11,8 +11,8 @@ import io.berth.placement.message.ClientMessages.Placed;
 import io.berth.placement.message.ClientMessages.Rejected;
 import io.berth.placement.message.ClientMessages.RequestMessage;
 import io.berth.placement.message.ClientMessages.Waiting;
-import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
@@ -153,7 +153,7 @@ final class ResponseCache {
         slots.set(slot, RequestSlotTable.RETRY_AFTER_NS, retryAfterNs);
         slots.set(slot, RequestSlotTable.ANSWER_ID, ownerId);
         slots.set(slot, RequestSlotTable.ANSWER_TOKEN, (inUse << HALF) | (allowed & LOWER_HALF));
-        state.cell.add(CellTable.REJECTED, 1);
+        state.cell.add(ClusterTable.REJECTED, 1);
         if (hasSession(client)) {
             rejectedAsStored(client, slot - state.clients.get(client, ClientTable.SLOT_BASE), slot);
         }

@@ -10,7 +10,7 @@ import static io.berth.placement.state.SandboxTable.STARTING;
 import static io.berth.placement.state.SandboxTable.STOPPING;
 import static io.berth.placement.state.SandboxTable.STUCK;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
@@ -314,7 +314,7 @@ public final class Sandboxes {
     private void changeUsedMb(final int worker, final int by) {
         workers.add(worker, WorkerTable.USED_MB, by);
         if (state.isActive(worker)) {
-            state.cell.add(CellTable.USED_MB, by);
+            state.cell.add(ClusterTable.USED_MB, by);
         }
         state.candidates.changed(worker);
     }

@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import static io.berth.placement.state.RecordTable.NONE;
 
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
@@ -35,7 +35,7 @@ public final class StartFailures {
     /** Selects a worker ID's index and part of its generation. */
     private static final long WORKER_MASK = 0x7FFF_FFFFL;
 
-    private static final int INDEX_MASK = CellIds.MAX_INDICES - 1;
+    private static final int INDEX_MASK = ClusterIds.MAX_INDICES - 1;
 
     private final PlacementCore core;
     private final PlacementState state;

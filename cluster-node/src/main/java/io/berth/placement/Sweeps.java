@@ -9,7 +9,7 @@ import static io.berth.placement.state.SweepKind.STOP_ALL;
 import static io.berth.placement.state.SweepKind.STOP_IDLE;
 import static io.berth.placement.state.SweepKind.STOP_STALE;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.SweepKind;
@@ -41,8 +41,8 @@ final class Sweeps {
     }
 
     boolean hasWork() {
-        return state.cell.get(CellTable.SWEEP_HEAD) != NONE
-                || state.cell.get(CellTable.CLIENT_SWEEP_HEAD) != NONE
+        return state.cell.get(ClusterTable.SWEEP_HEAD) != NONE
+                || state.cell.get(ClusterTable.CLIENT_SWEEP_HEAD) != NONE
                 || core.workerDrains.hasWork()
                 || core.cellPolicy.hasWork();
     }

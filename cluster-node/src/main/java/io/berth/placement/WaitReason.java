@@ -1,7 +1,7 @@
 package io.berth.placement;
 
 import io.berth.placement.state.CapacityIndex;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
@@ -85,7 +85,7 @@ public final class WaitReason {
                         0,
                         functions.get(function, FunctionTable.MEMORY_MB),
                         state.soughtLabels(function),
-                        ~state.cell.get(CellTable.EVACUATED_ZONES),
+                        ~state.cell.get(ClusterTable.EVACUATED_ZONES),
                         takesSought);
         index.takeVisited(); // The next decision would otherwise pay for this search.
         return found >= 0 && !state.sandboxes.isFull();

@@ -3,7 +3,7 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.state.CapacityIndex;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
@@ -85,7 +85,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
                 && excluded == NONE
                 && state.functions.perSandbox(function) == 1
                 && core.simulated.placement() == null) {
-            misses.add(labels, memoryMb, state.cell.get(CellTable.EVACUATED_ZONES), capacity);
+            misses.add(labels, memoryMb, state.cell.get(ClusterTable.EVACUATED_ZONES), capacity);
         }
         return NONE;
     }
@@ -108,7 +108,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         return misses.contains(
                 state.soughtLabels(ofFunction),
                 state.functions.get(ofFunction, FunctionTable.MEMORY_MB),
-                state.cell.get(CellTable.EVACUATED_ZONES),
+                state.cell.get(ClusterTable.EVACUATED_ZONES),
                 capacity);
     }
 
@@ -256,7 +256,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     }
 
     private long inUse(final long zones) {
-        return zones & ~state.cell.get(CellTable.EVACUATED_ZONES);
+        return zones & ~state.cell.get(ClusterTable.EVACUATED_ZONES);
     }
 
     @Override
@@ -302,8 +302,8 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
 
     @Override
     public int loadPermille() {
-        final long totalMb = state.cell.get(CellTable.TOTAL_MB);
-        return totalMb == 0 ? 0 : (int) (state.cell.get(CellTable.USED_MB) * 1000 / totalMb);
+        final long totalMb = state.cell.get(ClusterTable.TOTAL_MB);
+        return totalMb == 0 ? 0 : (int) (state.cell.get(ClusterTable.USED_MB) * 1000 / totalMb);
     }
 
     @Override

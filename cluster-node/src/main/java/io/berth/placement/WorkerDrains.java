@@ -5,7 +5,7 @@ import static io.berth.placement.state.WorkerTable.BY_ITSELF;
 import static io.berth.placement.state.WorkerTable.BY_NAME;
 import static io.berth.placement.state.WorkerTable.BY_ZONE;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
@@ -30,7 +30,7 @@ public final class WorkerDrains {
     private final PlacementCore core;
     private final PlacementState state;
     private final WorkerTable workers;
-    private final CellTable cell;
+    private final ClusterTable cell;
 
     WorkerDrains(final PlacementCore core) {
         this.core = core;
@@ -91,9 +91,9 @@ public final class WorkerDrains {
                 isInRange ? RejectReason.NONE : RejectReason.INVALID_ARGUMENT)) {
             return;
         }
-        cell.set(CellTable.EVACUATED_ZONES, cell.get(CellTable.EVACUATED_ZONES) | 1L << zone);
-        cell.set(CellTable.EVACUATED_UNTIL_NS[zone], untilNs(deadlineNs));
-        cell.set(CellTable.ZONE_CURSOR, 0);
+        cell.set(ClusterTable.EVACUATED_ZONES, cell.get(ClusterTable.EVACUATED_ZONES) | 1L << zone);
+        cell.set(ClusterTable.EVACUATED_UNTIL_NS[zone], untilNs(deadlineNs));
+        cell.set(ClusterTable.ZONE_CURSOR, 0);
         answer(sessionId, correlationId, 0, RejectReason.NONE);
     }
 
@@ -104,9 +104,11 @@ public final class WorkerDrains {
                 isZone(zone) ? RejectReason.NONE : RejectReason.INVALID_ARGUMENT)) {
             return;
         }
-        cell.set(CellTable.EVACUATED_ZONES, cell.get(CellTable.EVACUATED_ZONES) & ~(1L << zone));
-        cell.set(CellTable.EVACUATED_UNTIL_NS[zone], 0);
-        cell.set(CellTable.ZONE_CURSOR, 0);
+        cell.set(
+                ClusterTable.EVACUATED_ZONES,
+                cell.get(ClusterTable.EVACUATED_ZONES) & ~(1L << zone));
+        cell.set(ClusterTable.EVACUATED_UNTIL_NS[zone], 0);
+        cell.set(ClusterTable.ZONE_CURSOR, 0);
         // Workers that the evacuation had not yet reached are usable immediately.
         core.scheduler.capacityFreed();
         answer(sessionId, correlationId, 0, RejectReason.NONE);
@@ -219,7 +221,8 @@ public final class WorkerDrains {
         final long byZone =
                 (draining & BY_ZONE) != 0
                         ? cell.get(
-                                CellTable.EVACUATED_UNTIL_NS[workers.get(worker, WorkerTable.ZONE)])
+                                ClusterTable.EVACUATED_UNTIL_NS[
+                                        workers.get(worker, WorkerTable.ZONE)])
                         : 0;
         if (byName == 0 || byZone == 0) {
             return byName + byZone;
@@ -285,11 +288,11 @@ public final class WorkerDrains {
     // ---- zones, a bounded number of workers in each step
 
     boolean hasWork() {
-        return cell.get(CellTable.ZONE_CURSOR) != NONE;
+        return cell.get(ClusterTable.ZONE_CURSOR) != NONE;
     }
 
     void sweepStep() {
-        int worker = cell.get(CellTable.ZONE_CURSOR);
+        int worker = cell.get(ClusterTable.ZONE_CURSOR);
         if (worker == NONE) {
             return;
         }
@@ -302,7 +305,7 @@ public final class WorkerDrains {
                 settle(worker);
             }
         }
-        cell.set(CellTable.ZONE_CURSOR, worker < workers.highWater() ? worker : NONE);
+        cell.set(ClusterTable.ZONE_CURSOR, worker < workers.highWater() ? worker : NONE);
     }
 
     /**

@@ -8,7 +8,7 @@ import io.berth.placement.message.WorkerMessages.WorkerAck;
 import io.berth.placement.message.WorkerMessages.WorkerUnknown;
 import io.berth.placement.message.WorkerMessages.WorkerWelcome;
 import io.berth.placement.message.WorkerRequests.WorkerHello;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.LabelNames;
 import io.berth.placement.state.Limits;
@@ -235,8 +235,8 @@ public final class WorkerSessions {
     }
 
     private void enroll(final int worker, final WorkerHello hello) {
-        final long epoch = state.cell.get(CellTable.REGISTRATION_EPOCH) + 1;
-        state.cell.set(CellTable.REGISTRATION_EPOCH, epoch);
+        final long epoch = state.cell.get(ClusterTable.REGISTRATION_EPOCH) + 1;
+        state.cell.set(ClusterTable.REGISTRATION_EPOCH, epoch);
         workers.set(worker, WorkerTable.REGISTRATION_EPOCH, epoch);
         workers.set(worker, WorkerTable.TAKES_BOOKINGS, 0);
         workers.set(worker, WorkerTable.NONCE_HIGH, hello.nonceHigh());
@@ -329,7 +329,9 @@ public final class WorkerSessions {
     private void heard(final int worker) {
         workers.set(worker, WorkerTable.LAST_HEARD_NS, state.nowNs());
         workers.set(
-                worker, WorkerTable.LAST_HEARD_TERM, state.cell.get(CellTable.LEADERSHIP_TERM_ID));
+                worker,
+                WorkerTable.LAST_HEARD_TERM,
+                state.cell.get(ClusterTable.LEADERSHIP_TERM_ID));
     }
 
     public void acknowledge(final int worker, final long pulseNumber) {
@@ -427,7 +429,7 @@ public final class WorkerSessions {
         }
         final boolean isHeardInTerm =
                 workers.get(worker, WorkerTable.LAST_HEARD_TERM)
-                        == state.cell.get(CellTable.LEADERSHIP_TERM_ID);
+                        == state.cell.get(ClusterTable.LEADERSHIP_TERM_ID);
         final long graceNs =
                 isHeardInTerm
                         ? state.settings.workerShortGraceNs()
@@ -534,8 +536,8 @@ public final class WorkerSessions {
     private void activate(final int worker) {
         setState(worker, ACTIVE);
         state.candidates.add(worker);
-        state.cell.add(CellTable.TOTAL_MB, workers.get(worker, WorkerTable.MEMORY_MB));
-        state.cell.add(CellTable.USED_MB, workers.get(worker, WorkerTable.USED_MB));
+        state.cell.add(ClusterTable.TOTAL_MB, workers.get(worker, WorkerTable.MEMORY_MB));
+        state.cell.add(ClusterTable.USED_MB, workers.get(worker, WorkerTable.USED_MB));
     }
 
     private void deactivate(final int worker, final int newState) {
@@ -544,8 +546,8 @@ public final class WorkerSessions {
             // Calls may have waited for this worker rather than try a suspect one (rule 59).
             core.scheduler.capacityFreed();
         }
-        state.cell.add(CellTable.TOTAL_MB, -workers.get(worker, WorkerTable.MEMORY_MB));
-        state.cell.add(CellTable.USED_MB, -workers.get(worker, WorkerTable.USED_MB));
+        state.cell.add(ClusterTable.TOTAL_MB, -workers.get(worker, WorkerTable.MEMORY_MB));
+        state.cell.add(ClusterTable.USED_MB, -workers.get(worker, WorkerTable.USED_MB));
         setState(worker, newState);
     }
 

@@ -25,8 +25,8 @@
  *   <li>Workers: {@code WorkerSessions}, {@code WorkerCommands}, {@code WorkerEventHandler}, {@code
  *       WorkerReports}, {@code WorkerDrains}.
  *   <li>Functions: {@code FunctionService}, {@code Versions}, {@code Aliases}.
- *   <li>Operators: {@code Operators}, {@code VersionOperators}, {@code CellPolicy}, {@code
- *       CellEpochs}, {@code InvocationQueries}, {@code BookingQueries}.
+ *   <li>Operators: {@code Operators}, {@code VersionOperators}, {@code ClusterPolicy}, {@code
+ *       ClusterEpochs}, {@code InvocationQueries}, {@code BookingQueries}.
  * </ul>
  */
 package io.berth.placement;

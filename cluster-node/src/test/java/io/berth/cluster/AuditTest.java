@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.PlacementStateMachine;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.DeleteFunctionEncoder;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
@@ -230,8 +230,8 @@ class AuditTest {
             final byte[] initialise =
                     bytes(
                             settings,
-                            InitialiseCellMessage.encode(
-                                    settings, 0, 1, CellSettings.defaults(1, 2, 3)));
+                            InitialSettingsMessage.encode(
+                                    settings, 0, 1, ClusterSettings.defaults(1, 2, 3)));
             if (snapshot.isEmpty()) {
                 view.list(
                         AccessList.OPEN

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.OperatorRequests;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.ExplainEncoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
@@ -37,7 +37,8 @@ class ExplainerTest implements EgressSessions {
         machine.newTerm(1, 1, 0, 2);
         machine.receive(
                 1,
-                new OperatorRequests.InitialiseCell(OPERATOR, 1, CellSettings.defaults(42, 1, 2)));
+                new OperatorRequests.InitialiseCell(
+                        OPERATOR, 1, ClusterSettings.defaults(42, 1, 2)));
         machine.receive(
                 1,
                 new OperatorRequests.CreateFunction(

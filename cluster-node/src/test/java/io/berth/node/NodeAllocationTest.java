@@ -31,10 +31,10 @@ class NodeAllocationTest {
 
     @Test
     void shouldAllocateNextToNothingWhileItIdles(@TempDir final Path dir) throws Exception {
-        final TestCell cell = new TestCell(dir, 1);
+        final TestCluster cell = new TestCluster(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
         try (GroupHost node = GroupHost.launch(new PlacementContext(cell.configuration(0)))) {
-            TestCell.await(
+            TestCluster.await(
                     20,
                     () -> "a leader that has set up its cell",
                     () -> {},
@@ -58,7 +58,8 @@ class NodeAllocationTest {
 
     private static void pause(final int seconds) {
         final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        TestCell.await(seconds + 5, () -> "time", () -> {}, () -> System.nanoTime() - untilNs >= 0);
+        TestCluster.await(
+                seconds + 5, () -> "time", () -> {}, () -> System.nanoTime() - untilNs >= 0);
     }
 
     /** By all threads of the node that this JVM runs. */

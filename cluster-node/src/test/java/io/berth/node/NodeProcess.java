@@ -14,7 +14,7 @@ public final class NodeProcess implements AutoCloseable {
     private final Path out;
     private final Path err;
 
-    public NodeProcess(final TestCell cell, final Path properties) throws IOException {
+    public NodeProcess(final TestCluster cell, final Path properties) throws IOException {
         out = Files.createTempFile(cell.dir, "node", ".out");
         err = Files.createTempFile(cell.dir, "node", ".err");
         final List<String> command = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     public void awaitReady() {
-        TestCell.await(
+        TestCluster.await(
                 30,
                 () -> "a node that is ready: " + err(),
                 () -> {},

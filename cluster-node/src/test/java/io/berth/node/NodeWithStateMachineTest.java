@@ -19,25 +19,25 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeWithStateMachineTest {
     private final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
 
-    private GroupHost launch(final TestCell cell, final int node) {
+    private GroupHost launch(final TestCluster cell, final int node) {
         return GroupHost.launch(new PlacementContext(cell.configuration(node)).log(log::add));
     }
 
-    private static NodeStatus status(final TestCell cell, final int node) {
+    private static NodeStatus status(final TestCluster cell, final int node) {
         return NodeOperations.readStatus(cell.configuration(node).aeronDir());
     }
 
     @Test
     void shouldDecideTheSameOnAllNodesAndAfterARestartFromASnapshot(@TempDir final Path dir)
             throws Exception {
-        final TestCell cell = new TestCell(dir, 3);
+        final TestCluster cell = new TestCluster(dir, 3);
         final GroupHost[] nodes = new GroupHost[3];
         for (int i = 0; i < 3; i++) {
             nodes[i] = launch(cell, i);
         }
         final Path clientDir = dir.resolve("client");
         try (TestClient client = new TestClient(cell, clientDir)) {
-            TestCell.await(20, () -> "settings", client::poll, () -> allInitialised(cell));
+            TestCluster.await(20, () -> "settings", client::poll, () -> allInitialised(cell));
             client.sendHello();
             client.awaitAnswer(ClientWelcomeDecoder.TEMPLATE_ID, 0);
             assertNotEquals(0, client.welcomedClientId);
@@ -48,7 +48,7 @@ class NodeWithStateMachineTest {
 
             final Path leaderDir = leaderDir(cell);
             assertTrue(NodeOperations.requestSnapshot(leaderDir));
-            TestCell.await(
+            TestCluster.await(
                     20,
                     () -> "a snapshot on every node",
                     client::poll,
@@ -58,7 +58,7 @@ class NodeWithStateMachineTest {
                                     && snapshots(cell, 2) == 1);
             nodes[0].close();
             nodes[0] = launch(cell, 0);
-            TestCell.await(
+            TestCluster.await(
                     20,
                     () ->
                             "node 0 follows or leads: "
@@ -78,17 +78,17 @@ class NodeWithStateMachineTest {
         assertTrue(log.stream().noneMatch(line -> line.contains("applied")), log.toString());
     }
 
-    private static long snapshots(final TestCell cell, final int node) {
+    private static long snapshots(final TestCluster cell, final int node) {
         return NodeOperations.snapshotCount(cell.configuration(node).aeronDir());
     }
 
-    private static boolean allInitialised(final TestCell cell) {
+    private static boolean allInitialised(final TestCluster cell) {
         return status(cell, 0).initialised()
                 && status(cell, 1).initialised()
                 && status(cell, 2).initialised();
     }
 
-    private static Path leaderDir(final TestCell cell) {
+    private static Path leaderDir(final TestCluster cell) {
         for (int i = 0; i < cell.nodes; i++) {
             if (status(cell, i).isLeader()) {
                 return cell.configuration(i).aeronDir();
@@ -100,11 +100,11 @@ class NodeWithStateMachineTest {
     /**
      * Marks the log and waits until every node has published the mark; then all must say the same.
      */
-    private static void awaitEqualDigests(final TestCell cell, final TestClient client) {
+    private static void awaitEqualDigests(final TestCluster cell, final TestClient client) {
         final int from = client.templates.size();
         client.sendMarkDigest();
         client.awaitAnswer(DigestMarkDecoder.TEMPLATE_ID, from);
-        TestCell.await(
+        TestCluster.await(
                 10,
                 () -> "one digest position on all nodes",
                 client::poll,

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.node.control.ControlClient;
-import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.ClusterOverview;
 import io.berth.placement.view.CpuFigures;
 import java.io.IOException;
 import java.util.List;
@@ -27,9 +27,9 @@ class OverviewLoadTest {
 
     @Test
     void shouldReadTheOverviewOfANodeThatKnowsNoLoad() throws IOException {
-        final CellOverview cell = ControlClient.readOverview(RELEASED.getBytes(UTF_8));
+        final ClusterOverview cell = ControlClient.readOverview(RELEASED.getBytes(UTF_8));
         assertEquals(
-                List.of(CellOverview.FleetLoad.UNKNOWN, CpuFigures.UNKNOWN, 2, 0),
+                List.of(ClusterOverview.FleetLoad.UNKNOWN, CpuFigures.UNKNOWN, 2, 0),
                 List.of(
                         cell.load(),
                         cell.workers().get(0).cpu(),

@@ -37,7 +37,7 @@ class SkipEntryTest {
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     private GroupHost launch(
-            final TestCell cell,
+            final TestCluster cell,
             final FailingHeart heart,
             final String skips,
             final Runnable terminated) {
@@ -55,7 +55,7 @@ class SkipEntryTest {
                         .terminationHook(terminated));
     }
 
-    private static FailedEntry failedEntry(final TestCell cell) {
+    private static FailedEntry failedEntry(final TestCluster cell) {
         return new FailedEntryFile(cell.configuration(0).nodeDir()).read().orElseThrow();
     }
 
@@ -66,7 +66,7 @@ class SkipEntryTest {
     }
 
     /** Has the entry come, by which the node ends. */
-    private void provoke(final String command, final TestCell cell, final FailingHeart heart)
+    private void provoke(final String command, final TestCluster cell, final FailingHeart heart)
             throws InterruptedException {
         if (command.equals("newTerm")) {
             heart.arm();
@@ -92,7 +92,7 @@ class SkipEntryTest {
     @ValueSource(strings = {"clientHello", "sessionClosed", "timerFired", "newTerm"})
     void shouldStopAtTheSameEntryInEachReplayAndGoOnWithoutIt(
             final String command, @TempDir final Path dir) throws Exception {
-        final TestCell cell = new TestCell(dir, 1);
+        final TestCluster cell = new TestCluster(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
         final FailingHeart heart = new FailingHeart(command);
         provoke(command, cell, heart);
@@ -144,7 +144,7 @@ class SkipEntryTest {
 
     private static void takeSnapshot(final Path aeronDir, final TestClient client) {
         assertTrue(NodeOperations.requestSnapshot(aeronDir));
-        TestCell.await(
+        TestCluster.await(
                 10,
                 () -> "a snapshot",
                 client::poll,
@@ -155,7 +155,7 @@ class SkipEntryTest {
     @Tag("concurrent")
     @Test
     void shouldStopWhereTheDigestBeforeTheEntryIsAnother(@TempDir final Path dir) throws Exception {
-        final TestCell cell = new TestCell(dir, 1);
+        final TestCluster cell = new TestCluster(dir, 1);
         final FailingHeart heart = new FailingHeart("clientHello");
         provoke("clientHello", cell, heart);
         final FailedEntry failed = failedEntry(cell);

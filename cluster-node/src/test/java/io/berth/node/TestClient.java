@@ -38,7 +38,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
     public long ignored;
     public boolean initialised;
 
-    public TestClient(final TestCell cell, final Path aeronDir) {
+    public TestClient(final TestCluster cell, final Path aeronDir) {
         driver =
                 MediaDriver.launch(
                         new MediaDriver.Context()
@@ -50,7 +50,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
         cluster = connect(cell, aeronDir);
     }
 
-    private AeronCluster connect(final TestCell cell, final Path aeronDir) {
+    private AeronCluster connect(final TestCluster cell, final Path aeronDir) {
         try {
             return AeronCluster.connect(
                     new AeronCluster.Context()
@@ -60,7 +60,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
                                     MemberEndpoints.ingressEndpoints(
                                             MemberEndpoints.parse(cell.members)))
                             .egressChannel(
-                                    "aeron:udp?term-length=64k|endpoint=" + TestCell.HOST + ":0")
+                                    "aeron:udp?term-length=64k|endpoint=" + TestCluster.HOST + ":0")
                             .messageTimeoutNs(TimeUnit.SECONDS.toNanos(20))
                             .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(10))
                             .egressListener(this));
@@ -151,7 +151,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
     }
 
     public void send(final DirectBuffer message, final int length) {
-        TestCell.await(
+        TestCluster.await(
                 10,
                 () -> "ingress takes a message",
                 this::poll,
@@ -169,7 +169,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
     }
 
     public void awaitAnswer(final int templateId, final int from) {
-        TestCell.await(
+        TestCluster.await(
                 15,
                 () -> "an answer with template " + templateId + ", had " + templates,
                 this::poll,
@@ -180,7 +180,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
     public void queryStatusUntilAnswered() {
         final int from = templates.size();
         final long[] nextNs = {System.nanoTime()};
-        TestCell.await(
+        TestCluster.await(
                 20,
                 () -> "a status reply",
                 () -> {
@@ -198,7 +198,7 @@ public final class TestClient implements AutoCloseable, EgressListener {
 
     /** A new cluster responds before it has its settings, but rejects every hello until then. */
     void awaitInitialised() {
-        TestCell.await(
+        TestCluster.await(
                 20,
                 () -> "the cluster's settings",
                 this::queryStatusUntilAnswered,

@@ -10,7 +10,7 @@ import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.WorkerRequests.BookingUse;
 import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.KeepAlivePolicy;
@@ -204,7 +204,7 @@ class AllocationTest {
         events.lastCommandApplied =
                 machine.state()
                         .workers
-                        .get(CellIds.index(worker.id), WorkerTable.LAST_COMMAND_ISSUED);
+                        .get(ClusterIds.index(worker.id), WorkerTable.LAST_COMMAND_ISSUED);
         events.firstEventNumber = worker.nextEvent++;
         events.pulseNumber = 1;
         events.events.clear();
@@ -306,7 +306,7 @@ class AllocationTest {
         events.lastCommandApplied =
                 machine.state()
                         .workers
-                        .get(CellIds.index(worker.id), WorkerTable.LAST_COMMAND_ISSUED);
+                        .get(ClusterIds.index(worker.id), WorkerTable.LAST_COMMAND_ISSUED);
         events.firstEventNumber = worker.nextEvent;
         events.pulseNumber = 1;
         events.events.clear();

@@ -3,7 +3,7 @@ package io.berth.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.SplitMix64;
 import java.util.Arrays;
 import java.util.List;
@@ -95,10 +95,10 @@ class BestOfKPolicyTest {
     }
 
     private static SplitMix64 random(final long seed) {
-        final CellTable cell = new CellTable();
+        final ClusterTable cell = new ClusterTable();
         cell.bound(1);
         cell.allocate();
-        cell.set(CellTable.RANDOM_STATE, seed);
+        cell.set(ClusterTable.RANDOM_STATE, seed);
         return new SplitMix64(cell);
     }
 

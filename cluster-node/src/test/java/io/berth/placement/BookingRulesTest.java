@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.SandboxTable;
 import io.berth.schemas.protocol.InvocationState;
@@ -42,11 +42,11 @@ class BookingRulesTest {
     }
 
     private int inFlight() {
-        return cell.machine.state().cell.get(CellTable.IN_FLIGHT);
+        return cell.machine.state().cell.get(ClusterTable.IN_FLIGHT);
     }
 
     private long completed() {
-        return cell.machine.state().cell.get(CellTable.COMPLETED);
+        return cell.machine.state().cell.get(ClusterTable.COMPLETED);
     }
 
     /** Time goes by while the worker is heard. */
@@ -145,7 +145,7 @@ class BookingRulesTest {
         worker.startLast();
         worker.bookingOver(WorkerEventKind.BOOKING_ENDED, cell.out.last("placed"), 1);
         assertEquals(1, inFlight());
-        assertEquals(1, cell.machine.state().cell.get(CellTable.IGNORED));
+        assertEquals(1, cell.machine.state().cell.get(ClusterTable.IGNORED));
     }
 
     @Test
@@ -270,7 +270,7 @@ class BookingRulesTest {
         final Said placed = book();
         worker.report(1, placed.longArg(6), placed.longArg(5), placed.longArg(5));
         assertEquals(1, inFlight());
-        assertEquals(0, cell.machine.state().cell.get(CellTable.REPAIRS));
+        assertEquals(0, cell.machine.state().cell.get(ClusterTable.REPAIRS));
         worker.report(2, placed.longArg(6), placed.longArg(5), 0);
         assertOver(InvocationState.LOST, placed.longArg(5), -1);
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FunctionTable;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,7 +21,7 @@ class CapacityQueueTest {
 
     private int starting(final long function) {
         final FunctionTable functions = cell.machine.state().functions;
-        final int index = CellIds.index(function);
+        final int index = ClusterIds.index(function);
         return functions.get(index, FunctionTable.STARTING)
                 + functions.get(index, FunctionTable.IDLE)
                 + functions.get(index, FunctionTable.BUSY);

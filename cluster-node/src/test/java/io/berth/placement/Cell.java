@@ -23,8 +23,8 @@ import io.berth.placement.message.WorkerRequests.WorkerHello;
 import io.berth.placement.message.WorkerRequests.WorkerPulse;
 import io.berth.placement.message.WorkerRequests.WorkerReport;
 import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;
@@ -54,18 +54,18 @@ public final class Cell {
     private final Map<String, PlacementCommands.FunctionSettings> functions = new HashMap<>();
 
     public static Cell started() {
-        return started(CellSettings.defaults(42, 1, 2));
+        return started(ClusterSettings.defaults(42, 1, 2));
     }
 
-    static Cell started(final CellSettings settings) {
+    static Cell started(final ClusterSettings settings) {
         return started(settings, FeatureLevel.NEWEST);
     }
 
     static Cell startedAtLevel(final int featureLevel) {
-        return started(CellSettings.defaults(42, 1, 2), featureLevel);
+        return started(ClusterSettings.defaults(42, 1, 2), featureLevel);
     }
 
-    static Cell started(final CellSettings settings, final int featureLevel) {
+    static Cell started(final ClusterSettings settings, final int featureLevel) {
         final Cell cell = new Cell();
         cell.machine.newTerm(cell.nowNs, 1, 0, featureLevel);
         cell.machine.receive(cell.nowNs, new InitialiseCell(ADMIN, 1, settings));
@@ -331,7 +331,9 @@ public final class Cell {
         /** Confirms every command said so far. */
         void applyAll() {
             applied =
-                    machine.state().workers.get(CellIds.index(id), WorkerTable.LAST_COMMAND_ISSUED);
+                    machine.state()
+                            .workers
+                            .get(ClusterIds.index(id), WorkerTable.LAST_COMMAND_ISSUED);
         }
 
         public void event(final WorkerEventKind kind, final long sandboxId, final long token) {

@@ -13,8 +13,8 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.ListFunctions;
 import io.berth.placement.message.OperatorRequests.QueryStatus;
-import io.berth.placement.state.CellSettings;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterSettings;
+import io.berth.placement.state.ClusterTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -45,7 +45,7 @@ class ClientRulesTest {
         cell.closeSession(before);
         assertEquals(
                 1,
-                cell.machine.state().cell.get(CellTable.IGNORED),
+                cell.machine.state().cell.get(ClusterTable.IGNORED),
                 "the close of an old session means nothing");
         client.invoke(0, 1, function, Cell.MAY_WAIT);
         assertTrue(cell.out.has("waiting"));
@@ -187,7 +187,7 @@ class ClientRulesTest {
                 new InitialiseCell(
                         1,
                         1,
-                        new CellSettings(
+                        new ClusterSettings(
                                 1, 1, 1, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1,
                                 1, 1, 0)));
         assertEquals(RejectReason.INVALID_ARGUMENT, blank.out.last("adminResult").args()[4]);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CpuGateTest {
     private static final long NONE_RESERVED = PlacementCommands.FunctionSettings.NONE_RESERVED;
 
-    private final LoadedCell fleet = new LoadedCell();
+    private final LoadedCluster fleet = new LoadedCluster();
     private final Cell.Worker worker = fleet.worker("a", 2);
 
     /** Completes the newest placement every 100 ms, so that the function makes progress. */
@@ -43,10 +43,10 @@ class CpuGateTest {
     @Test
     void shouldStartNothingBesideBookingsThatWereReportedBeforeTheBurst() {
         final long function = fleet.computing("f");
-        fleet.call(function, 3, LoadedCell.BOOKS);
+        fleet.call(function, 3, LoadedCluster.BOOKS);
         fleet.report(worker, host -> host.booked = 500);
 
-        fleet.call(function, 20, LoadedCell.BOOKS);
+        fleet.call(function, 20, LoadedCluster.BOOKS);
 
         assertEquals(3, fleet.starts().size());
         assertEquals(RejectReason.NO_CPU, fleet.cause());
@@ -186,9 +186,9 @@ class CpuGateTest {
     void shouldRejectABurstAtTheLimitAlsoWhileTheFunctionHasBookings() {
         final long function = fleet.function("acme", "f", 30_000, 8);
         fleet.measure(function, 10, 10);
-        fleet.call(function, 3, LoadedCell.BOOKS);
+        fleet.call(function, 3, LoadedCluster.BOOKS);
 
-        fleet.call(function, 10, LoadedCell.BOOKS);
+        fleet.call(function, 10, LoadedCluster.BOOKS);
 
         assertEquals(3, fleet.placed().size());
         assertEquals(5, fleet.cell.out.all("rejected").size());
@@ -211,7 +211,7 @@ class CpuGateTest {
     @Test
     void shouldEndSurplusBookingsOfAFunctionThatHasBegunToCompute() {
         final long function = fleet.function("f");
-        fleet.call(function, 20, LoadedCell.BOOKS);
+        fleet.call(function, 20, LoadedCluster.BOOKS);
         fleet.measure(function, 10, 10);
         fleet.report(worker, host -> host.booked = 20 * 975);
 
@@ -229,7 +229,7 @@ class CpuGateTest {
 
     @Test
     void shouldEvictNothingForAStartThatCouldNotGetCpu() {
-        final LoadedCell small = new LoadedCell();
+        final LoadedCluster small = new LoadedCluster();
         small.worker("a", 1, 3 * 128);
         small.call(small.function("idle"));
         small.complete(small.placed().get(0));

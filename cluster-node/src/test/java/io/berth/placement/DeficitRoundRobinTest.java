@@ -3,7 +3,7 @@ package io.berth.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.SharedCell.Load;
+import io.berth.placement.SharedCluster.Load;
 import io.berth.placement.state.TenantTable;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -77,8 +77,8 @@ class DeficitRoundRobinTest {
         final Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         final int quantumMb = 64 << random.nextInt(4);
         // From level 3 on, turns are lost where the only room is in sandboxes that others keep.
-        final SharedCell shared =
-                new SharedCell(
+        final SharedCluster shared =
+                new SharedCluster(
                         seed, quantumMb, 1 + random.nextInt(3), 1_024 + random.nextInt(1_024), 2);
         final int[] weights = {1, 2, 3};
         for (int i = 0; i < weights.length; i++) {
@@ -111,7 +111,7 @@ class DeficitRoundRobinTest {
     /** Turns alone count grants, so the tenant with the longest calls held nearly all memory. */
     @Test
     void shouldDivideMemoryByWeightHoweverLongTheCallsAre() {
-        final SharedCell shared = new SharedCell(15, 128, 2, 1_536);
+        final SharedCluster shared = new SharedCluster(15, 128, 2, 1_536);
         shared.load("long", 1, 128, 200, 400, 40);
         shared.load("medium", 2, 128, 20, 60, 40);
         shared.load("short", 3, 128, 10, 20, 40);
@@ -129,7 +129,7 @@ class DeficitRoundRobinTest {
 
     @Test
     void shouldTakeRoomFromATenantWhoseQueueIsAlwaysFull() {
-        final SharedCell shared = new SharedCell(11, 128, 1, 1_024);
+        final SharedCluster shared = new SharedCluster(11, 128, 1, 1_024);
         final Load first = shared.load("first", 1, 128, 10, 20, 40);
         shared.run(300, () -> {});
         final long servedBefore = first.served;
@@ -142,7 +142,7 @@ class DeficitRoundRobinTest {
 
     @Test
     void shouldGatherRoomForALargeSandboxAmongSmallOnes() {
-        final SharedCell shared = new SharedCell(12, 64, 1, 1_024);
+        final SharedCluster shared = new SharedCluster(12, 64, 1, 1_024);
         final Load small = shared.load("small", 1, 64, 10, 60, 60);
         shared.run(300, () -> {});
         final Load large = shared.load("large", 1, 896, 10, 60, 20);
@@ -157,7 +157,7 @@ class DeficitRoundRobinTest {
 
     @Test
     void shouldPassTheTurnOfOneThatCanNeverFit() {
-        final SharedCell shared = new SharedCell(13, 64, 1, 1_024);
+        final SharedCluster shared = new SharedCluster(13, 64, 1, 1_024);
         final Load giant = shared.load("giant", 10, 2_048, 10, 20, 5);
         final Load other = shared.load("other", 1, 128, 10, 20, 40);
         shared.run(500, () -> {});
@@ -167,7 +167,7 @@ class DeficitRoundRobinTest {
 
     @Test
     void shouldCountNothingWhileNobodyWaitsForRoom() {
-        final SharedCell shared = new SharedCell(14, 64, 4, 16_384);
+        final SharedCluster shared = new SharedCluster(14, 64, 4, 16_384);
         final Load only = shared.load("only", 1, 64, 10, 20, 10);
         shared.run(200, () -> {});
         assertEquals(0, only.servedMb());

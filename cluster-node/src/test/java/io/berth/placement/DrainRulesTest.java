@@ -13,7 +13,7 @@ import io.berth.placement.message.OperatorRequests.EvacuateZone;
 import io.berth.placement.message.OperatorRequests.ListWorkers;
 import io.berth.placement.message.OperatorRequests.RestoreZone;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.schemas.protocol.WorkerState;
@@ -286,7 +286,7 @@ class DrainRulesTest {
         assertEquals(0, describe(first).drainRemainingNs());
         assertFalse(cell.out.has("ended"), "the worker's word comes first");
         first.event(WorkerEventKind.COMPLETED, sandbox, token);
-        assertEquals(1, cell.machine.state().cell.get(CellTable.COMPLETED));
+        assertEquals(1, cell.machine.state().cell.get(ClusterTable.COMPLETED));
         first.event(WorkerEventKind.STOPPED, sandbox, 0);
         assertEquals(0, cell.machine.state().sandboxes.size());
     }
@@ -350,7 +350,7 @@ class DrainRulesTest {
                 large.event(WorkerEventKind.STARTED, start.longArg(4), 0);
             }
         }
-        assertEquals(runs, cell.machine.state().cell.get(CellTable.IN_FLIGHT));
+        assertEquals(runs, cell.machine.state().cell.get(ClusterTable.IN_FLIGHT));
         drain("large", MS);
         cell.out.clear();
         int left = runs;
@@ -365,7 +365,7 @@ class DrainRulesTest {
         }
         assertEquals(
                 runs,
-                cell.machine.state().cell.get(CellTable.IN_FLIGHT),
+                cell.machine.state().cell.get(ClusterTable.IN_FLIGHT),
                 "no end but the worker's");
     }
 

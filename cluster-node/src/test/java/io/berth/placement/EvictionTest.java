@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
@@ -52,21 +52,21 @@ class EvictionTest {
     }
 
     private int idle(final long function) {
-        return cell.machine.state().functions.get(CellIds.index(function), FunctionTable.IDLE);
+        return cell.machine.state().functions.get(ClusterIds.index(function), FunctionTable.IDLE);
     }
 
     private long clock(final Cell.Worker worker) {
         return cell.machine
                 .state()
                 .workers
-                .get(CellIds.index(worker.id), WorkerTable.EVICTION_CLOCK);
+                .get(ClusterIds.index(worker.id), WorkerTable.EVICTION_CLOCK);
     }
 
     private long worth(final Cell.Worker worker) {
         final PlacementState state = cell.machine.state();
-        state.idleOrder.settle(CellIds.index(worker.id));
+        state.idleOrder.settle(ClusterIds.index(worker.id));
         return state.sandboxes.get(
-                state.idleOrder.first(CellIds.index(worker.id)), SandboxTable.WORTH);
+                state.idleOrder.first(ClusterIds.index(worker.id)), SandboxTable.WORTH);
     }
 
     @Test
@@ -265,7 +265,7 @@ class EvictionTest {
                 new PlacementStateMachine(cell.out.asOutput(), new SimulatedPolicies(null, true));
         cell.machine.newTerm(cell.nowNs, 1);
         cell.machine.receive(
-                cell.nowNs, new InitialiseCell(Cell.ADMIN, 1, CellSettings.defaults(42, 1, 2)));
+                cell.nowNs, new InitialiseCell(Cell.ADMIN, 1, ClusterSettings.defaults(42, 1, 2)));
         robots = new Robots(cell);
         client = cell.client();
         final Cell.Worker worker = robots.add("w1", 0, 256);
@@ -278,7 +278,7 @@ class EvictionTest {
         assertEquals(0, idle(often));
         assertEquals(1, idle(rare));
         assertEquals(0, clock(worker));
-        assertFalse(cell.machine.state().idleOrder.isEmpty(CellIds.index(worker.id)));
+        assertFalse(cell.machine.state().idleOrder.isEmpty(ClusterIds.index(worker.id)));
     }
 
     /** Fills both workers with idle sandboxes and has one make way. @return that worker. */
@@ -304,9 +304,13 @@ class EvictionTest {
         assertFalse(cell.out.last("stopSandbox").longArg(1) == gone.id);
         assertEquals(
                 1,
-                cell.machine.state().functions.get(CellIds.index(large), FunctionTable.EVICTIONS));
+                cell.machine
+                        .state()
+                        .functions
+                        .get(ClusterIds.index(large), FunctionTable.EVICTIONS));
         assertEquals(
-                0, cell.machine.state().workers.get(CellIds.index(gone.id), WorkerTable.EVICTIONS));
+                0,
+                cell.machine.state().workers.get(ClusterIds.index(gone.id), WorkerTable.EVICTIONS));
     }
 
     @Test
@@ -319,10 +323,10 @@ class EvictionTest {
         cell.check();
         final long next = function("next", 128, 50, 0);
         final FunctionTable functions = cell.machine.state().functions;
-        assertTrue(CellIds.index(next) != CellIds.index(large));
+        assertTrue(ClusterIds.index(next) != ClusterIds.index(large));
         worker.event(WorkerEventKind.STOPPED, stopped, 0);
-        assertFalse(functions.isLive(CellIds.index(large)));
-        assertEquals(0, functions.get(CellIds.index(next), FunctionTable.EVICTIONS));
+        assertFalse(functions.isLive(ClusterIds.index(large)));
+        assertEquals(0, functions.get(ClusterIds.index(next), FunctionTable.EVICTIONS));
     }
 
     @Test

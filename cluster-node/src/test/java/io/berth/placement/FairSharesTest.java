@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rule 60. */
 class FairSharesTest {
-    private TenantCell cluster;
+    private TenantCluster cluster;
     private long small;
     private long burst;
 
@@ -21,7 +21,7 @@ class FairSharesTest {
     }
 
     private void begin(final int level, final int memoryMb) {
-        cluster = new TenantCell(level);
+        cluster = new TenantCluster(level);
         cluster.robots.add("w1", 0, memoryMb);
         small = cluster.function("quiet", "small", 128);
         burst = cluster.function("loud", "burst", 128);
@@ -173,7 +173,7 @@ class FairSharesTest {
 
     @Test
     void shouldFindAnIdleSandboxBehindManyThatAreKept() {
-        cluster = new TenantCell(FeatureLevel.NEWEST);
+        cluster = new TenantCluster(FeatureLevel.NEWEST);
         cluster.robots.add("w1", 0, 10_240);
         small = cluster.function("quiet", "small", 128);
         final long former = cluster.function("loud", "former", 5_120);

@@ -11,7 +11,7 @@ import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.SetTenant;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
@@ -138,7 +138,7 @@ class InvokeRulesTest {
 
     @Test
     void shouldRejectWhenTheTableOfInvocationsIsFull() {
-        final CellSettings d = CellSettings.defaults(1, 1, 1);
+        final ClusterSettings d = ClusterSettings.defaults(1, 1, 1);
         final Cell small =
                 Cell.started(
                         d.with(

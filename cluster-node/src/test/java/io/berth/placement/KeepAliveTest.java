@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.HistogramTable;
 import io.berth.placement.state.RecordTable;
@@ -59,7 +59,10 @@ class KeepAliveTest {
     }
 
     private int histogramOf(final long function) {
-        return cell.machine.state().functions.get(CellIds.index(function), FunctionTable.HISTOGRAM);
+        return cell.machine
+                .state()
+                .functions
+                .get(ClusterIds.index(function), FunctionTable.HISTOGRAM);
     }
 
     // ---- FIXED
@@ -324,12 +327,14 @@ class KeepAliveTest {
         client.invoke(1, 1, f, Cell.MAY_WAIT);
         // Only one fits the tenant: the second takes the sandbox of the first.
         assertEquals(
-                1, cell.machine.state().functions.get(CellIds.index(f), FunctionTable.IN_FLIGHT));
+                1,
+                cell.machine.state().functions.get(ClusterIds.index(f), FunctionTable.IN_FLIGHT));
         final int before = sandboxes();
         robots.complete(0);
         assertTrue(sandboxes() >= before - 1);
         assertEquals(
-                1, cell.machine.state().functions.get(CellIds.index(f), FunctionTable.IN_FLIGHT));
+                1,
+                cell.machine.state().functions.get(ClusterIds.index(f), FunctionTable.IN_FLIGHT));
     }
 
     @Test

@@ -13,7 +13,7 @@ import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.OperatorRequests.EvacuateZone;
 import io.berth.placement.message.OperatorRequests.ListWorkers;
 import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.LabelNames;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -70,7 +70,8 @@ class LabelRulesTest {
     }
 
     private String labelsOf(final Cell.Worker worker) {
-        cell.machine.receive(cell.nowNs, new ListWorkers(Cell.ADMIN, 3, CellIds.index(worker.id)));
+        cell.machine.receive(
+                cell.nowNs, new ListWorkers(Cell.ADMIN, 3, ClusterIds.index(worker.id)));
         return cell.out.<WorkerDescription>listed("workerPage").stream()
                 .filter(described -> described.workerId() == worker.id)
                 .reduce((a, b) -> b)

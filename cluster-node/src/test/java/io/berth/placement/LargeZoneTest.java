@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.OperatorRequests.EvacuateZone;
 import io.berth.placement.message.OperatorRequests.RestoreZone;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,7 @@ class LargeZoneTest {
         large.out.clear();
         large.machine.receive(large.nowNs, new EvacuateZone(Cell.ADMIN, 1, 0, 0));
         large.check();
-        assertTrue(large.machine.state().isActive(CellIds.index(last.id)), "not reached yet");
+        assertTrue(large.machine.state().isActive(ClusterIds.index(last.id)), "not reached yet");
         caller.invoke(1, 1, here, Cell.MAY_WAIT, 60_000);
         assertFalse(large.out.has("placed"));
         large.machine.receive(large.nowNs, new RestoreZone(Cell.ADMIN, 1, 0));

@@ -9,7 +9,7 @@ import io.berth.placement.message.LoadReport;
 import io.berth.placement.message.WorkerRequests.BookingUse;
 import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.message.WorkerRequests.WorkerPulse;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RefuseReason;
@@ -94,14 +94,17 @@ class LoadAllocationTest {
             report(workers[slow], 200);
             report(workers[1 - slow], 1_000);
         }
-        heldSteps += machine.core.cpuGate.isHeld(CellIds.index(function)) ? 1 : 0;
+        heldSteps += machine.core.cpuGate.isHeld(ClusterIds.index(function)) ? 1 : 0;
         final int kind = ring.kind();
         final int slot = ring.requestSlot();
         final long sandbox = ring.sandboxId();
         final long token = ring.runToken();
         ring.drop();
         final Cell.Worker worker =
-                workers[machine.state().sandboxes.get(CellIds.index(sandbox), SandboxTable.WORKER)];
+                workers[
+                        machine.state()
+                                .sandboxes
+                                .get(ClusterIds.index(sandbox), SandboxTable.WORKER)];
         if (kind != MessageRing.RUN) {
             event(
                     worker,
@@ -139,7 +142,7 @@ class LoadAllocationTest {
     private long issuedTo(final Cell.Worker worker) {
         return machine.state()
                 .workers
-                .get(CellIds.index(worker.id), WorkerTable.LAST_COMMAND_ISSUED);
+                .get(ClusterIds.index(worker.id), WorkerTable.LAST_COMMAND_ISSUED);
     }
 
     private void event(
@@ -175,7 +178,7 @@ class LoadAllocationTest {
         invoke.functionId = function;
         invoke.deadlineNs = 60_000 * Cell.MS;
         invoke.payloadLength = 10;
-        invoke.flags = isBooking ? LoadedCell.BOOKS : 0;
+        invoke.flags = isBooking ? LoadedCluster.BOOKS : 0;
         invoke.zone = 255;
         machine.receive(cell.nowNs, invoke);
     }

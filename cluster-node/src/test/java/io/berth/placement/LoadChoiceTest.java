@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FunctionTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How load is counted, and how it guides the choice of a sandbox or worker (rules 55, 56, 58, 59).
  */
 class LoadChoiceTest {
-    private final LoadedCell fleet = new LoadedCell();
+    private final LoadedCluster fleet = new LoadedCluster();
 
     @Test
     void shouldSpreadTwoComputingCallsOverTwoSingleCoreWorkers() {
@@ -34,7 +34,7 @@ class LoadChoiceTest {
 
     @Test
     void shouldIgnoreLoadBelowLevel3() {
-        final LoadedCell old = new LoadedCell(2);
+        final LoadedCluster old = new LoadedCluster(2);
         old.worker("a", 1);
         old.worker("b", 1);
         final long function = old.computing("f");
@@ -101,7 +101,7 @@ class LoadChoiceTest {
         final long function = fleet.computing("f");
 
         for (int i = 0; i < 4; i++) {
-            fleet.call(function, 1, LoadedCell.BOOKS);
+            fleet.call(function, 1, LoadedCluster.BOOKS);
         }
 
         assertEquals(List.of(2L, 2L), List.of(fleet.startsOn(reporting), fleet.startsOn(silent)));
@@ -124,7 +124,7 @@ class LoadChoiceTest {
     @Test
     void shouldReplaceTheEstimateForBookingsByTheNextReport() {
         final Cell.Worker worker = fleet.worker("a", 4);
-        fleet.call(fleet.computing("f"), 2, LoadedCell.BOOKS);
+        fleet.call(fleet.computing("f"), 2, LoadedCluster.BOOKS);
         assertEquals(2 * 975, fleet.demandOn(worker));
 
         fleet.report(worker, host -> host.booked = 300);
@@ -138,7 +138,7 @@ class LoadChoiceTest {
         final long function = fleet.computing("f");
 
         for (int i = 0; i < 3; i++) {
-            fleet.call(function, 1, LoadedCell.BOOKS);
+            fleet.call(function, 1, LoadedCluster.BOOKS);
             assertEquals(975, fleet.demandOn(worker));
             worker.bookingOver(WorkerEventKind.BOOKING_RUNS, fleet.placed().get(i), 0);
             worker.bookingOver(WorkerEventKind.BOOKING_ENDED, fleet.placed().get(i), 1);
@@ -211,7 +211,7 @@ class LoadChoiceTest {
     void shouldMoveABookingOnceAnotherSandboxIsReady() {
         fleet.worker("a", 1);
         fleet.worker("b", 1);
-        fleet.call(fleet.computing("f"), 1, LoadedCell.BOOKS);
+        fleet.call(fleet.computing("f"), 1, LoadedCluster.BOOKS);
         final Said booking = fleet.placed().get(0);
         final Cell.Worker first = fleet.workerOf(booking);
         fleet.report(
@@ -234,7 +234,7 @@ class LoadChoiceTest {
     void shouldMoveToAWorkerWhoseCoreOtherProgramsUseInPart() {
         fleet.worker("a", 1);
         fleet.worker("b", 1);
-        fleet.call(fleet.computing("f"), 1, LoadedCell.BOOKS);
+        fleet.call(fleet.computing("f"), 1, LoadedCluster.BOOKS);
         final Said booking = fleet.placed().get(0);
         final Cell.Worker first = fleet.workerOf(booking);
         fleet.report(fleet.otherThan(first), host -> host.available = 750);
@@ -250,7 +250,7 @@ class LoadChoiceTest {
         fleet.worker("a", 1);
         fleet.worker("b", 1);
         final long function = fleet.computing("f");
-        fleet.call(function, 1, LoadedCell.BOOKS);
+        fleet.call(function, 1, LoadedCluster.BOOKS);
         final Said booking = fleet.placed().get(0);
         final Cell.Worker first = fleet.workerOf(booking);
 
@@ -338,7 +338,7 @@ class LoadChoiceTest {
         }
         final long function = fleet.function("f");
         fleet.cell.machine.core.state.functions.set(
-                CellIds.index(function), FunctionTable.AVERAGE_START_NS, 100_000_000L);
+                ClusterIds.index(function), FunctionTable.AVERAGE_START_NS, 100_000_000L);
         if (cpuMs > 0) {
             fleet.measure(function, cpuMs, cpuMs);
         }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.view.CallJournal;
 import io.berth.placement.view.CallNote;
-import io.berth.placement.view.CellOverview;
-import io.berth.placement.view.CellOverview.FleetLoad;
+import io.berth.placement.view.ClusterOverview;
+import io.berth.placement.view.ClusterOverview.FleetLoad;
 import io.berth.placement.view.CpuFigures;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 
 /** What the journal tells people about load: the causes of waits, and each worker's figures. */
 class LoadJournalTest {
-    private LoadedCell fleet = new LoadedCell();
+    private LoadedCluster fleet = new LoadedCluster();
     private CallJournal journal = fleet.cell.machine.keepJournal();
 
-    /** The calls of a {@link LoadedCell} are numbered from 0. */
+    /** The calls of a {@link LoadedCluster} are numbered from 0. */
     private CallNote call(final int number) {
         return journal.ofRequest(fleet.client.id, number, 1).get(0);
     }
@@ -111,7 +111,7 @@ class LoadJournalTest {
 
     @Test
     void shouldNotBlameMemoryForStartSlotsBelowFeatureLevel3() {
-        fleet = new LoadedCell(2);
+        fleet = new LoadedCluster(2);
         journal = fleet.cell.machine.keepJournal();
         fleet.cell.worker("a", 1, 4_096);
         final int slots = fleet.cell.machine.core.state.settings.maxStartsPerWorker();
@@ -158,7 +158,7 @@ class LoadJournalTest {
     @Test
     void shouldTellThatCallsUnderABookingWaitedInTheirClient() {
         fleet.worker("a", 2);
-        fleet.call(fleet.computing("f"), 8, LoadedCell.BOOKS);
+        fleet.call(fleet.computing("f"), 8, LoadedCluster.BOOKS);
         fleet.cell.pass(80);
         for (int i = 3; i < 8; i++) {
             fleet.client.cancel(i, 1);
@@ -241,7 +241,7 @@ class LoadJournalTest {
         fleet.report(fleet.worker("broken", 8), host -> host.isFaulty = true);
         fleet.worker("older", 0);
 
-        final CellOverview overview = journal.overview();
+        final ClusterOverview overview = journal.overview();
         assertEquals(new FleetLoad(6_000, 3_000, 1_500, 1, 1, 1, 0, 0), overview.load());
         assertEquals(
                 List.of(
@@ -249,7 +249,7 @@ class LoadJournalTest {
                         new CpuFigures(4_000, 1_000, 1_500, true, false),
                         new CpuFigures(2_000, 2_000, 0, false, false),
                         CpuFigures.UNKNOWN),
-                overview.workers().stream().map(CellOverview.WorkerUse::cpu).toList());
+                overview.workers().stream().map(ClusterOverview.WorkerUse::cpu).toList());
         assertEquals(
                 overview.workers().get(1).cpu(),
                 journal.tenant("acme").overview().workers().get(0).cpu());
@@ -257,18 +257,18 @@ class LoadJournalTest {
 
     @Test
     void shouldDecideTheSameWithoutAJournal() {
-        assertEquals(digestAfterABurst(new LoadedCell()), digestAfterABurst(fleet));
+        assertEquals(digestAfterABurst(new LoadedCluster()), digestAfterABurst(fleet));
     }
 
     /** So many functions wait for start slots that the entries run out of steps. */
-    private static long digestAfterABurst(final LoadedCell cluster) {
+    private static long digestAfterABurst(final LoadedCluster cluster) {
         for (int i = 0; i < 6; i++) {
             cluster.worker("w" + i, 1);
         }
         for (int i = 0; i < 150; i++) {
             final long function = cluster.computing("f" + i);
             cluster.invoke(function, 0);
-            cluster.invoke(function, LoadedCell.BOOKS);
+            cluster.invoke(function, LoadedCluster.BOOKS);
         }
         cluster.pass(300);
         return cluster.cell.machine.rollingDigest();

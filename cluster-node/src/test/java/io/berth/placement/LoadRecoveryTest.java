@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Cases from the fault simulation, in which a wait or an estimate outlived its reason. */
 class LoadRecoveryTest {
-    private final LoadedCell fleet = new LoadedCell();
+    private final LoadedCluster fleet = new LoadedCluster();
 
     @Test
     void shouldStartOnAFaultyWorkerOnceTheLastHealthyOneHasLeft() {
@@ -28,7 +28,7 @@ class LoadRecoveryTest {
     @Test
     void shouldLetACallWaitForAStartSlotAfterABookingHasFreedItsLimit() {
         final Cell.Worker worker = fleet.worker("a", 1);
-        fleet.call(fleet.function("booked"), 1, LoadedCell.BOOKS);
+        fleet.call(fleet.function("booked"), 1, LoadedCluster.BOOKS);
         fleet.cell.tenantLimit("acme", 1);
         final long other =
                 fleet.function(
@@ -51,7 +51,7 @@ class LoadRecoveryTest {
     void shouldForgetTheEstimateForABookingOfWhichItsWorkerNeverHeard() {
         final Cell.Worker worker = fleet.worker("a", 1);
         final long function = fleet.computing("f");
-        fleet.call(function, 1, LoadedCell.BOOKS);
+        fleet.call(function, 1, LoadedCluster.BOOKS);
         final Said booking = fleet.placed().get(0);
         // A new version has no share, so less is taken back than was added.
         fleet.function("acme", "f", 20_000, PlacementCommands.FunctionSettings.NONE_RESERVED);

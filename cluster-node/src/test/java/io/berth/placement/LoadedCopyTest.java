@@ -10,7 +10,7 @@ import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.WorkerRequests.WorkerEvents;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -126,7 +126,7 @@ class LoadedCopyTest {
 
     @Test
     void shouldEndAWaitForCpuAtTheSameEntryAsOneThatWasNeverLoaded() {
-        final LoadedCell fleet = new LoadedCell();
+        final LoadedCluster fleet = new LoadedCluster();
         fleet.worker("a", 1);
         fleet.worker("b", 2);
         fleet.call(fleet.computing("f"), 40, 0);
@@ -152,7 +152,7 @@ class LoadedCopyTest {
         first.maxSandboxes = 300;
         first.hello(cell.newSession(), 1, 4_096);
         cell.closeSession(first.session);
-        final int worker = CellIds.index(first.id);
+        final int worker = ClusterIds.index(first.id);
         final WorkerCommands commands = cell.machine.core.commands;
         for (int i = 0; i < 2_600; i++) {
             commands.issue(worker, WorkerCommands.STOP, 1L << 20 | i, 0, 0);

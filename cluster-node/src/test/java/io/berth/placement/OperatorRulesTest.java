@@ -10,7 +10,7 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.ListFunctions;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 
 class OperatorRulesTest {
     private static final long MS = Cell.MS;
-    private static final CellSettings DEFAULTS = CellSettings.defaults(42, 1, 2);
+    private static final ClusterSettings DEFAULTS = ClusterSettings.defaults(42, 1, 2);
 
     /** The defaults with other bounds. */
-    private static CellSettings bounded(
+    private static ClusterSettings bounded(
             final int maxTenants,
             final int maxFunctions,
             final int maxSandboxes,
@@ -39,7 +39,7 @@ class OperatorRulesTest {
     }
 
     /** The defaults with other times. */
-    private static CellSettings timed(
+    private static ClusterSettings timed(
             final long shortGraceMs,
             final long longGraceMs,
             final long leaseMs,
@@ -49,7 +49,7 @@ class OperatorRulesTest {
                 shortGraceMs, longGraceMs, leaseMs, tickMs, fastTickMs, DEFAULTS.timeoutMarginNs());
     }
 
-    private static CellSettings timed(
+    private static ClusterSettings timed(
             final long shortGraceMs,
             final long longGraceMs,
             final long leaseMs,
@@ -121,7 +121,7 @@ class OperatorRulesTest {
         return reason(cell);
     }
 
-    private static RejectReason initialise(final Cell cell, final CellSettings settings) {
+    private static RejectReason initialise(final Cell cell, final ClusterSettings settings) {
         cell.machine.receive(cell.nowNs, new InitialiseCell(Cell.ADMIN, 9, settings));
         cell.check();
         return reason(cell);
@@ -136,7 +136,7 @@ class OperatorRulesTest {
         final Cell cell = Cell.started(DEFAULTS);
         assertEquals(RejectReason.NONE, initialise(cell, DEFAULTS));
         assertEquals(
-                RejectReason.ALREADY_EXISTS, initialise(cell, CellSettings.defaults(43, 1, 2)));
+                RejectReason.ALREADY_EXISTS, initialise(cell, ClusterSettings.defaults(43, 1, 2)));
         assertEquals(DEFAULTS, cell.machine.settings());
     }
 

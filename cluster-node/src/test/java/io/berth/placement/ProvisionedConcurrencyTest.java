@@ -8,8 +8,8 @@ import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.DescribeFunction;
 import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
@@ -337,7 +337,7 @@ class ProvisionedConcurrencyTest {
         cell.machine.receive(cell.nowNs, new DeleteFunction(Cell.ADMIN, 9, "acme", "f"));
         cell.check();
         assertEquals(0, cell.machine.state().functions.size());
-        assertEquals(0, cell.machine.state().cell.get(CellTable.PROVISION_WAITERS));
+        assertEquals(0, cell.machine.state().cell.get(ClusterTable.PROVISION_WAITERS));
         robots.add("w1", 0, 1024);
         robots.pass(2_000);
         assertEquals(0, robots.takeStarts());
@@ -406,7 +406,10 @@ class ProvisionedConcurrencyTest {
         assertEquals(3, robots.takeStops());
         assertEquals(
                 0,
-                cell.machine.state().workers.get(CellIds.index(first.id), WorkerTable.SANDBOXES));
+                cell.machine
+                        .state()
+                        .workers
+                        .get(ClusterIds.index(first.id), WorkerTable.SANDBOXES));
     }
 
     @Test

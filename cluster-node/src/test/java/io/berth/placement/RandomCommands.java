@@ -32,7 +32,7 @@ import io.berth.placement.message.WorkerRequests.WorkerPulse;
 import io.berth.placement.message.WorkerRequests.WorkerReport;
 import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
 import io.berth.placement.message.WorkerRequests.WorkerResync;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RefuseReason;
@@ -270,7 +270,7 @@ final class RandomCommands {
                 return m ->
                         m.receive(now, new Cancel(client.session, client.id, slot, sequence + 1));
             case 2:
-                final long token = CellIds.token(cellEpoch, random.nextInt(400));
+                final long token = ClusterIds.token(cellEpoch, random.nextInt(400));
                 return m ->
                         m.receive(
                                 now, new Release(client.session, client.id, slot, sequence, token));
@@ -425,7 +425,7 @@ final class RandomCommands {
                 rows.add(
                         new long[] {
                             sandbox[0],
-                            CellIds.token(cellEpoch, random.nextInt(300)),
+                            ClusterIds.token(cellEpoch, random.nextInt(300)),
                             random.nextInt(8) == 0 ? 1 : 0
                         });
             }
@@ -497,7 +497,7 @@ final class RandomCommands {
         final long first = w.nextEvent + (random.nextInt(20) == 0 ? random.nextInt(5) - 2 : 0);
         final RefuseReason[] reasons = RefuseReason.values();
         final RefuseReason reason = reasons[random.nextInt(reasons.length - 1)];
-        final int row = CellIds.index(w.id);
+        final int row = ClusterIds.index(w.id);
         if (random.nextInt(3) > 0 && machine.state().workers.isLive(row)) {
             w.lastCommand = machine.state().workers.get(row, WorkerTable.LAST_COMMAND_ISSUED);
         }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.view.CallJournal;
@@ -146,29 +146,29 @@ class RandomCommandsTest {
     }
 
     private static void assertSomethingHappened(final PlacementStateMachine machine) {
-        final CellTable cell = machine.state().cell;
-        if (cell.get(CellTable.COMPLETED) < 30
-                || cell.get(CellTable.WARM_PLACEMENTS) < 5
-                || cell.get(CellTable.COLD_PLACEMENTS) < 10
-                || cell.get(CellTable.QUEUED_PLACEMENTS) < 5
-                || cell.get(CellTable.LOST) < 2
-                || cell.get(CellTable.REPAIRS) < 2
-                || cell.get(CellTable.RAISES) < 2) {
+        final ClusterTable cell = machine.state().cell;
+        if (cell.get(ClusterTable.COMPLETED) < 30
+                || cell.get(ClusterTable.WARM_PLACEMENTS) < 5
+                || cell.get(ClusterTable.COLD_PLACEMENTS) < 10
+                || cell.get(ClusterTable.QUEUED_PLACEMENTS) < 5
+                || cell.get(ClusterTable.LOST) < 2
+                || cell.get(ClusterTable.REPAIRS) < 2
+                || cell.get(ClusterTable.RAISES) < 2) {
             throw new AssertionError(
                     "too little happened: completed "
-                            + cell.get(CellTable.COMPLETED)
+                            + cell.get(ClusterTable.COMPLETED)
                             + ", warm "
-                            + cell.get(CellTable.WARM_PLACEMENTS)
+                            + cell.get(ClusterTable.WARM_PLACEMENTS)
                             + ", cold "
-                            + cell.get(CellTable.COLD_PLACEMENTS)
+                            + cell.get(ClusterTable.COLD_PLACEMENTS)
                             + ", queued "
-                            + cell.get(CellTable.QUEUED_PLACEMENTS)
+                            + cell.get(ClusterTable.QUEUED_PLACEMENTS)
                             + ", lost "
-                            + cell.get(CellTable.LOST)
+                            + cell.get(ClusterTable.LOST)
                             + ", rejected "
-                            + cell.get(CellTable.REJECTED)
+                            + cell.get(ClusterTable.REJECTED)
                             + ", epochs raised "
-                            + cell.get(CellTable.RAISES));
+                            + cell.get(ClusterTable.RAISES));
         }
     }
 }

@@ -3,8 +3,8 @@ package io.berth.placement;
 import io.berth.placement.message.ClientRequests.ClientHello;
 import io.berth.placement.message.OperatorRequests.DescribeCellEpoch;
 import io.berth.placement.message.OperatorRequests.RaiseCellEpoch;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import java.util.Random;
 
 /**
@@ -20,7 +20,7 @@ final class RandomEpochs {
 
     private static final int ORDINARY = 12;
     private static final int HELD = 600;
-    private static final int FEW_LEFT = CellEpochs.MAX_EPOCH - 20;
+    private static final int FEW_LEFT = ClusterEpochs.MAX_EPOCH - 20;
 
     private final Random random;
 
@@ -35,7 +35,7 @@ final class RandomEpochs {
     }
 
     private static boolean isHeld(final PlacementStateMachine machine) {
-        return machine.state().cell.get(CellTable.HELD_EPOCH) > machine.state().cellEpoch();
+        return machine.state().cell.get(ClusterTable.HELD_EPOCH) > machine.state().cellEpoch();
     }
 
     RandomCommands.Command next(
@@ -51,7 +51,7 @@ final class RandomEpochs {
             final int restored = epoch + random.nextInt(3);
             return m -> m.newTerm(now, term, restored);
         } else if (dice == 3 && epoch < FEW_LEFT) {
-            final long shown = CellIds.token(epoch + 1, random.nextInt(300));
+            final long shown = ClusterIds.token(epoch + 1, random.nextInt(300));
             return m ->
                     m.receive(now, new ClientHello(99, 0, 77, shown, 0, 0, 0, shown, epoch + 1, 4));
         } else if (dice == 4) {

@@ -1,6 +1,6 @@
 package io.berth.placement;
 
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;
@@ -20,8 +20,8 @@ final class RandomSettings {
         this.random = random;
     }
 
-    static CellSettings cell() {
-        final CellSettings d = CellSettings.defaults(9, 3, 4);
+    static ClusterSettings cell() {
+        final ClusterSettings d = ClusterSettings.defaults(9, 3, 4);
         return d.with(
                 s -> {
                     s.clientGraceNs = 3_000 * MS;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.berth.placement.message.ClientRequests.Invoke;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.lang.management.ManagementFactory;
@@ -31,7 +31,7 @@ class RejectionAllocationTest {
         final LastToken none = new LastToken();
         final PlacementStateMachine copy =
                 Snapshots.load(Snapshots.save(cell.machine), none.asOutput());
-        final long rejected = copy.state().cell.get(CellTable.REJECTED);
+        final long rejected = copy.state().cell.get(ClusterTable.REJECTED);
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final Invoke invoke =
                 message(
@@ -57,7 +57,7 @@ class RejectionAllocationTest {
         }
         assertEquals(
                 rejected + (long) CALLS * (WARM_UP_BATCHES + MEASURED_BATCHES),
-                copy.state().cell.get(CellTable.REJECTED));
+                copy.state().cell.get(ClusterTable.REJECTED));
         final long least = LongStream.of(allocated).min().orElseThrow();
         assertEquals(0, least, () -> reason + ", bytes: " + Arrays.toString(allocated));
     }

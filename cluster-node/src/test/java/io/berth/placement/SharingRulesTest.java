@@ -19,7 +19,7 @@ import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.message.WorkerRequests.WorkerReport;
 import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.RejectReason;
@@ -115,7 +115,7 @@ class SharingRulesTest {
     }
 
     private int inFlight() {
-        return cell.machine.state().cell.get(CellTable.IN_FLIGHT);
+        return cell.machine.state().cell.get(ClusterTable.IN_FLIGHT);
     }
 
     private List<Long> stopped() {
@@ -146,9 +146,9 @@ class SharingRulesTest {
                 IntStream.range(0, 64).boxed().toList(),
                 call(64).stream().map(Place::slot).toList());
         assertEquals(1, started.size());
-        assertEquals(64, cell.machine.state().cell.get(CellTable.COLD_PLACEMENTS));
+        assertEquals(64, cell.machine.state().cell.get(ClusterTable.COLD_PLACEMENTS));
         assertEquals(1, call(1).size());
-        assertEquals(2 * 128, cell.machine.state().cell.get(CellTable.USED_MB));
+        assertEquals(2 * 128, cell.machine.state().cell.get(ClusterTable.USED_MB));
     }
 
     @Test
@@ -197,7 +197,7 @@ class SharingRulesTest {
         assertEquals(List.of(), stopped());
         say(WorkerEventKind.CANCELLED, places.get(1));
         assertEquals(List.of(places.get(0).sandbox), stopped());
-        assertEquals(0, cell.machine.state().cell.get(CellTable.REPAIRS));
+        assertEquals(0, cell.machine.state().cell.get(ClusterTable.REPAIRS));
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.ClientRequests.ClientResync;
 import io.berth.placement.message.ClientRequests.ClientResyncRequest;
 import io.berth.placement.message.ClientRequests.Invoke;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.schemas.protocol.RejectReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -146,7 +146,7 @@ class SkippedEntryTest {
         cell.nowNs += 700 * MS;
         cell.machine.newTermSkipped(cell.nowNs, POSITION, 77, 0, 1);
         assertEquals(timeNs, cell.machine.clusterTimeNs());
-        assertEquals(77, cell.machine.state().cell.get(CellTable.LEADERSHIP_TERM_ID));
+        assertEquals(77, cell.machine.state().cell.get(ClusterTable.LEADERSHIP_TERM_ID));
         cell.nowNs += 10 * MS;
         cell.machine.timerFired(cell.nowNs, 0);
         assertEquals(timeNs + 10 * MS, cell.machine.clusterTimeNs());

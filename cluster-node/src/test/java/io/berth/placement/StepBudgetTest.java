@@ -14,8 +14,8 @@ import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.WorkerRequests.BookingUse;
 import io.berth.placement.message.WorkerRequests.WorkerPulse;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.WorkerTable;
@@ -93,7 +93,7 @@ class StepBudgetTest {
     }
 
     private int index() {
-        return CellIds.index(function);
+        return ClusterIds.index(function);
     }
 
     private void begin() {
@@ -146,7 +146,7 @@ class StepBudgetTest {
         next.hello(cell.newSession(), 2, 64 * MANY);
         checkEntry();
         goOn(MANY);
-        assertEquals(0, cell.machine.state().cell.get(CellTable.IN_FLIGHT));
+        assertEquals(0, cell.machine.state().cell.get(ClusterTable.IN_FLIGHT));
     }
 
     @Test
@@ -302,7 +302,7 @@ class StepBudgetTest {
         begin();
         report(worker, 1_000, function);
         checkEntry();
-        assertEquals(64 * 975, cell.machine.core.loads.demand(CellIds.index(worker.id)));
+        assertEquals(64 * 975, cell.machine.core.loads.demand(ClusterIds.index(worker.id)));
     }
 
     @Test
@@ -389,7 +389,7 @@ class StepBudgetTest {
         // used up the steps of the entry before.
         final PlacementState state = cell.machine.state();
         state.functions.set(index(), FunctionTable.DELETED, 1);
-        state.workers.set(CellIds.index(worker.id), WorkerTable.STATE, WorkerState.DEAD.value());
+        state.workers.set(ClusterIds.index(worker.id), WorkerTable.STATE, WorkerState.DEAD.value());
         cell.machine.core.steps.open(StepBudget.DUE);
         cell.machine.core.scheduler.onFunctionTimer(index());
         assertTrue(state.functions.isLive(index()), "its record is still there for who comes next");

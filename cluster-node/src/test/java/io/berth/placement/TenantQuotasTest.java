@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.OperatorRequests.SetTenant;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.RejectReason;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rule 61. */
 class TenantQuotasTest {
-    private final TenantCell cluster = new TenantCell(FeatureLevel.NEWEST);
+    private final TenantCluster cluster = new TenantCluster(FeatureLevel.NEWEST);
     private long first;
     private long second;
 
@@ -160,6 +160,6 @@ class TenantQuotasTest {
         cluster.robots.restart();
 
         assertEquals(7, cluster.cell.machine.keepJournal().directory().codeQuotaMb("shop"));
-        assertFalse(cluster.cell.machine.core.quotas.admits(CellIds.index(second)));
+        assertFalse(cluster.cell.machine.core.quotas.admits(ClusterIds.index(second)));
     }
 }

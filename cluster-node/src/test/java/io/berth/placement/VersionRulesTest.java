@@ -23,7 +23,7 @@ import io.berth.placement.message.VersionMessages.DeployFunction;
 import io.berth.placement.message.VersionMessages.FunctionRoute;
 import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.placement.message.VersionMessages.VersionPage;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
@@ -271,8 +271,8 @@ class VersionRulesTest {
         final long single = operator.publish(f("a"));
         operator.say(new SetPerSandbox(Cell.ADMIN, 1, "acme", "f", 8));
         final long shared = operator.publish(f("a"));
-        assertEquals(1, functions.perSandbox(CellIds.index(single)));
-        assertEquals(8, functions.perSandbox(CellIds.index(shared)));
+        assertEquals(1, functions.perSandbox(ClusterIds.index(single)));
+        assertEquals(8, functions.perSandbox(ClusterIds.index(shared)));
         assertEquals(
                 INVALID_ARGUMENT, operator.say(new SetPerSandbox(Cell.ADMIN, 1, "acme", "f:1", 2)));
         operator.put(f("b"));

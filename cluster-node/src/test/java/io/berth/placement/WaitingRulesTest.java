@@ -148,7 +148,7 @@ class WaitingRulesTest {
 
     @Test
     void shouldServeAStandingQueueNewestFirstClassByClassUntilItIsEmpty() {
-        SharedCell.policy(cell, 64, 1_000);
+        SharedCluster.policy(cell, 64, 1_000);
         final long f = cell.function("f");
         cell.tenantLimit("acme", 1);
         invoke(0, f, 1);
@@ -187,7 +187,7 @@ class WaitingRulesTest {
 
     @Test
     void shouldServeALongBurstInOrderAsLongAsItsWaitsStayShort() {
-        SharedCell.policy(cell, 64, 1_000);
+        SharedCluster.policy(cell, 64, 1_000);
         final long f = cell.function("f");
         cell.tenantLimit("acme", 1);
         invoke(0, f, 1);
@@ -208,7 +208,7 @@ class WaitingRulesTest {
 
     @Test
     void shouldKeepAQueueStandingWhenItsOldestHasLeftItAndAfterASnapshot() {
-        SharedCell.policy(cell, 64, 1_000);
+        SharedCluster.policy(cell, 64, 1_000);
         final long f = cell.function("f");
         cell.tenantLimit("acme", 1);
         invoke(0, f, 1);
@@ -263,7 +263,7 @@ class WaitingRulesTest {
 
     @Test
     void shouldKeepASlotForACalleeWithAReservation() {
-        SharedCell.policy(cell, 64, 5_000);
+        SharedCluster.policy(cell, 64, 5_000);
         final long caller = cell.function("caller");
         final long callee = cell.function(FunctionMaker.named("callee").reserved(1).settings());
         cell.tenantLimit("acme", 2);

@@ -9,8 +9,8 @@ import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.OperatorRequests.DescribePolicy;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
@@ -98,7 +98,7 @@ class WorkerChoiceTest {
         final int[] functions = new int[6];
         for (int i = 0; i < functions.length; i++) {
             functions[i] =
-                    CellIds.index(
+                    ClusterIds.index(
                             cell.function(
                                     FunctionMaker.named("f" + i)
                                             .labels(LABELS[i])
@@ -123,11 +123,11 @@ class WorkerChoiceTest {
             }
             if (random.nextInt(60) == 0) {
                 final long zones = random.nextInt(3) == 0 ? 1L << random.nextInt(4) : 0;
-                core.state.cell.set(CellTable.EVACUATED_ZONES, zones);
+                core.state.cell.set(ClusterTable.EVACUATED_ZONES, zones);
             }
             makeSuspect(cell, random, random.nextInt(count));
             final String where = "seed " + seed + ", step " + step;
-            final long drawnBefore = core.state.cell.get(CellTable.RANDOM_STATE);
+            final long drawnBefore = core.state.cell.get(ClusterTable.RANDOM_STATE);
             final int chosen = core.starts.choice.choose(function, zone);
             if (chosen == RecordTable.NONE) {
                 for (int worker = 0; worker < workers.highWater(); worker++) {
@@ -135,7 +135,7 @@ class WorkerChoiceTest {
                 }
                 assertEquals(
                         drawnBefore,
-                        core.state.cell.get(CellTable.RANDOM_STATE),
+                        core.state.cell.get(ClusterTable.RANDOM_STATE),
                         where + ": nothing is drawn where nobody fits");
                 missed++;
                 free(cell, random);
@@ -200,10 +200,10 @@ class WorkerChoiceTest {
     void shouldNotSearchAgainInAnEntryForWhatFittedNowhereUntilRoomGrows() {
         final Cell cell = Cell.started();
         final int function =
-                CellIds.index(
+                ClusterIds.index(
                         cell.function(
                                 FunctionMaker.named("f").labels("gpu").memoryMb(512).settings()));
-        final int other = CellIds.index(cell.function("g"));
+        final int other = ClusterIds.index(cell.function("g"));
         final Cell.Worker labelled = worker(cell, "gpu", 0, "gpu", 500);
         worker(cell, "plain", 0, "", 4_096);
         final PlacementCore core = cell.machine.core;
@@ -220,7 +220,7 @@ class WorkerChoiceTest {
         assertFalse(choice.isKnownMiss(function), "another entry searches as a loaded copy does");
         labelled.hello(cell.newSession(), 2, 1_024);
         assertEquals(
-                CellIds.index(labelled.id),
+                ClusterIds.index(labelled.id),
                 choice.choose(function, Limits.ANY_ZONE),
                 "it has grown");
     }
@@ -240,11 +240,12 @@ class WorkerChoiceTest {
         final PlacementCore core = cell.machine.core;
         final int[] counts = new int[workersOfZone.length];
         for (int i = 0; i < 24; i++) {
-            final int chosen = core.starts.choice.choose(CellIds.index(function), Limits.ANY_ZONE);
-            core.sandboxes.start(CellIds.index(function), chosen, StartCause.DEMAND);
+            final int chosen =
+                    core.starts.choice.choose(ClusterIds.index(function), Limits.ANY_ZONE);
+            core.sandboxes.start(ClusterIds.index(function), chosen, StartCause.DEMAND);
             counts[core.state.workers.get(chosen, WorkerTable.ZONE)]++;
             core.sandboxes.remove(core.state.workerSandboxes.last(chosen));
-            core.sandboxes.start(CellIds.index(function), chosen, StartCause.DEMAND);
+            core.sandboxes.start(ClusterIds.index(function), chosen, StartCause.DEMAND);
             settleStart(core, chosen);
             final int most = Math.max(counts[0], Math.max(counts[1], counts[2]));
             final int least = Math.min(counts[0], Math.min(counts[1], counts[2]));
@@ -309,7 +310,7 @@ class WorkerChoiceTest {
     @Test
     void shouldLookAgainAtEveryQueueAfterASwitchInSteps() {
         final Cell cell = Cell.started();
-        final int count = 2 * CellPolicy.MAX_FUNCTIONS + 10;
+        final int count = 2 * ClusterPolicy.MAX_FUNCTIONS + 10;
         for (int i = 0; i < count; i++) {
             cell.function("f" + i);
         }

@@ -8,8 +8,8 @@ import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
 import io.berth.placement.message.WorkerRequests.WorkerReport;
 import io.berth.placement.message.WorkerRequests.WorkerReportSlot;
-import io.berth.placement.state.CellIds;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterIds;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -39,7 +39,7 @@ class WorkerLoadTest {
     }
 
     private int workerState(final Cell.Worker worker) {
-        return cell.machine.state().workers.get(CellIds.index(worker.id), WorkerTable.STATE);
+        return cell.machine.state().workers.get(ClusterIds.index(worker.id), WorkerTable.STATE);
     }
 
     // ---- death
@@ -53,7 +53,7 @@ class WorkerLoadTest {
                 worker.event(WorkerEventKind.STARTED, start.longArg(4), 0);
             }
         }
-        assertEquals(RUNS, cell.machine.state().cell.get(CellTable.IN_FLIGHT));
+        assertEquals(RUNS, cell.machine.state().cell.get(ClusterTable.IN_FLIGHT));
         cell.out.clear();
     }
 
@@ -72,7 +72,7 @@ class WorkerLoadTest {
             assertTrue(swept > 0, "every entry gets on with it");
             assertTrue(swept <= MAX_IN_ONE_ENTRY, swept + " sandboxes in one entry");
             assertEquals(swept, cell.out.all("ended").size(), "each owner is told with its step");
-            assertEquals(now, cell.machine.state().cell.get(CellTable.IN_FLIGHT));
+            assertEquals(now, cell.machine.state().cell.get(ClusterTable.IN_FLIGHT));
             cell.out.clear();
             left = now;
             entries++;
@@ -115,7 +115,10 @@ class WorkerLoadTest {
         assertEquals(0, cell.machine.state().candidates.size(), "nothing new is placed there");
         assertEquals(
                 most + 1,
-                cell.machine.state().workers.get(CellIds.index(worker.id), WorkerTable.COMMANDS));
+                cell.machine
+                        .state()
+                        .workers
+                        .get(ClusterIds.index(worker.id), WorkerTable.COMMANDS));
         cell.out.clear();
         reportUnknown(worker, 3, 50);
         assertFalse(cell.out.has("stopSandbox"), "the table does not grow any more");

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RefuseReason;
@@ -29,7 +29,7 @@ class WorkerRulesTest {
     }
 
     private int inFlight() {
-        return cell.machine.state().cell.get(CellTable.IN_FLIGHT);
+        return cell.machine.state().cell.get(ClusterTable.IN_FLIGHT);
     }
 
     /** Time goes by while the worker is heard. */
@@ -75,7 +75,7 @@ class WorkerRulesTest {
         assertEquals(0, inFlight());
         worker.nextEvent--;
         worker.event(WorkerEventKind.COMPLETED, placed.longArg(6), placed.longArg(5));
-        assertEquals(1, cell.machine.state().cell.get(CellTable.COMPLETED));
+        assertEquals(1, cell.machine.state().cell.get(ClusterTable.COMPLETED));
     }
 
     @Test
@@ -206,7 +206,7 @@ class WorkerRulesTest {
                 placed.longArg(5),
                 RefuseReason.UNKNOWN_SANDBOX);
         assertTrue(cell.out.has("stopSandbox"));
-        assertEquals(1, cell.machine.state().cell.get(CellTable.REPAIRS));
+        assertEquals(1, cell.machine.state().cell.get(ClusterTable.REPAIRS));
         assertEquals(2, cell.out.all("startSandbox").size(), "another one is started for it");
     }
 
@@ -235,7 +235,7 @@ class WorkerRulesTest {
         worker.report(4);
         assertEquals(0, inFlight());
         assertEquals(InvocationState.LOST, cell.out.last("ended").args()[6]);
-        assertEquals(1, cell.machine.state().cell.get(CellTable.REPAIRS));
+        assertEquals(1, cell.machine.state().cell.get(ClusterTable.REPAIRS));
     }
 
     /** So many sandboxes, each with a run, that a report is judged over several entries. */
@@ -280,7 +280,7 @@ class WorkerRulesTest {
         big.event(WorkerEventKind.COMPLETED, sandbox, newest.longArg(5));
         owner.invoke(149, 2, function, Cell.MAY_WAIT, 60_000);
         cell.pass(300);
-        assertEquals(0, cell.machine.state().cell.get(CellTable.REPAIRS));
+        assertEquals(0, cell.machine.state().cell.get(ClusterTable.REPAIRS));
         assertFalse(cell.out.has("stopSandbox"));
     }
 
@@ -292,8 +292,8 @@ class WorkerRulesTest {
         big.hello(cell.newSession(), 2, 1 << 20);
         cell.pass(300);
         assertEquals(150, inFlight());
-        assertEquals(0, cell.machine.state().cell.get(CellTable.LOST));
-        assertEquals(0, cell.machine.state().cell.get(CellTable.REPAIRS));
+        assertEquals(0, cell.machine.state().cell.get(ClusterTable.LOST));
+        assertEquals(0, cell.machine.state().cell.get(ClusterTable.REPAIRS));
     }
 
     @Test

@@ -3,12 +3,12 @@ package io.berth.client;
 import io.berth.cluster.EgressPublisher;
 import io.berth.cluster.EgressSessions;
 import io.berth.cluster.IngressAdapter;
-import io.berth.cluster.InitialiseCellMessage;
+import io.berth.cluster.InitialSettingsMessage;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.ServiceEvents;
 import io.berth.placement.PlacementStateMachine;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.wire.KeyFile;
@@ -40,7 +40,7 @@ public final class MemoryBalancer implements EgressSessions, ServiceEvents {
                 0,
                 buffer,
                 0,
-                InitialiseCellMessage.encode(buffer, 0, 0, CellSettings.defaults(1, 2, 3)));
+                InitialSettingsMessage.encode(buffer, 0, 0, ClusterSettings.defaults(1, 2, 3)));
     }
 
     /** {@code step} runs before and after each command, and may throw. Queries are no steps. */

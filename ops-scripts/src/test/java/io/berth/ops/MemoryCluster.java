@@ -29,7 +29,7 @@ import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Routes;
 import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.wire.AccessList;
 import java.io.ByteArrayOutputStream;

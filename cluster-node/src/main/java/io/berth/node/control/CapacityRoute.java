@@ -6,7 +6,7 @@ import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
 import io.berth.control.FunctionCapacity;
 import io.berth.placement.view.CallJournal;
-import io.berth.placement.view.CellDirectory;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.placement.view.FunctionLimits;
 import java.io.IOException;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class CapacityRoute implements ControlRoute {
             final CallJournal journal, final String tenant, final String function) {
         final long fleetMb =
                 journal.directory().candidates().stream()
-                        .mapToLong(CellDirectory.Candidate::memoryMb)
+                        .mapToLong(ClusterDirectory.Candidate::memoryMb)
                         .sum();
         return journal.tenant(tenant)
                 .limitsOf(function)

@@ -9,7 +9,7 @@ import io.berth.node.member.RestartMode;
 import io.berth.node.storage.BackupDirectory;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.NodeLog;
-import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.ClusterOverview;
 import io.berth.placement.view.CpuFigures;
 import io.berth.wire.Identity;
 import java.io.IOException;
@@ -42,23 +42,23 @@ public final class ControlClient implements NodeControl {
     }
 
     /** Returns this node's view of the cluster. */
-    public CellOverview overview() throws IOException {
+    public ClusterOverview overview() throws IOException {
         try (InputStream in = channel.open("/overview", null, REPORT_MS)) {
             return readOverview(in.readNBytes(ControlJson.MAX_BYTES));
         }
     }
 
     /** Parses an overview. Nodes of release 0.2 omit load figures, which become UNKNOWN. */
-    public static CellOverview readOverview(final byte[] json) throws IOException {
+    public static ClusterOverview readOverview(final byte[] json) throws IOException {
         final ObjectNode cell = ControlJson.read(json, ObjectNode.class);
-        cell.putIfAbsent("load", cell.pojoNode(CellOverview.FleetLoad.UNKNOWN));
+        cell.putIfAbsent("load", cell.pojoNode(ClusterOverview.FleetLoad.UNKNOWN));
         cell.putIfAbsent("demand", cell.arrayNode());
         for (final JsonNode worker : cell.path("workers")) {
             if (worker instanceof ObjectNode fields) {
                 fields.putIfAbsent("cpu", cell.pojoNode(CpuFigures.UNKNOWN));
             }
         }
-        return ControlJson.read(ControlJson.write(cell), CellOverview.class);
+        return ControlJson.read(ControlJson.write(cell), ClusterOverview.class);
     }
 
     /** Returns the node's identity and counters. */

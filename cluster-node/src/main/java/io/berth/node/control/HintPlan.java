@@ -2,7 +2,7 @@ package io.berth.node.control;
 
 import io.berth.cluster.ChangeSignal;
 import io.berth.control.CodeHint;
-import io.berth.placement.view.CellDirectory.Candidate;
+import io.berth.placement.view.ClusterDirectory.Candidate;
 import io.berth.placement.view.RecentCode;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -9,7 +9,7 @@ import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.control.CodeHint;
 import io.berth.control.WorkerControlClient;
-import io.berth.placement.view.CellDirectory.Candidate;
+import io.berth.placement.view.ClusterDirectory.Candidate;
 import io.berth.placement.view.RecentCode;
 import java.io.IOException;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.berth.node.member.NodeOperations;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.NodeLog;
 import io.berth.node.storage.SnapshotBackup;
-import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.ClusterOverview;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +113,7 @@ final class OperatorRoutes {
     }
 
     private void overview(final ControlRequest request) throws IOException {
-        final CellOverview overview = service == null ? null : service.overview();
+        final ClusterOverview overview = service == null ? null : service.overview();
         if (overview == null) {
             throw new IOException("its state machine is too busy to respond");
         }

@@ -7,7 +7,7 @@ import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.control.ControlChannel;
 import io.berth.metrics.HttpAddress;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
@@ -57,7 +57,7 @@ public record NodeConfiguration(
         RestartMode restart,
         InetSocketAddress httpAddress,
         List<EntrySkip> skips,
-        CellSettings cell) {
+        ClusterSettings cell) {
     public static final int DEFAULT_SESSIONS = 256;
     public static final long DEFAULT_LOW_STORAGE = 64L << 20;
 
@@ -153,7 +153,7 @@ public record NodeConfiguration(
                         RestartMode.read(properties),
                         HttpAddress.read(properties),
                         SkipProperty.parse(properties.text(SkipProperty.KEY)),
-                        CellConfiguration.read(properties, new SecureRandom()));
+                        ClusterConfiguration.read(properties, new SecureRandom()));
         checkOtherKeys(properties);
         return configuration;
     }

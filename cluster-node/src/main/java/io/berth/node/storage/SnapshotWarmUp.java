@@ -2,7 +2,7 @@ package io.berth.node.storage;
 
 import io.berth.cluster.AuditLog;
 import io.berth.placement.snapshot.SnapshotSink;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.DeadlineQueue;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PlacementState;
@@ -31,7 +31,7 @@ final class SnapshotWarmUp {
 
     static void writeSmallState(final SnapshotSink sink) {
         final PlacementState state = new PlacementState();
-        state.apply(CellSettings.defaults(0, 0, 0));
+        state.apply(ClusterSettings.defaults(0, 0, 0));
         state.policy = PolicySettings.defaults(2);
         state.raiseLevel(FeatureLevel.NEWEST);
         for (final RecordTable table : state.tables) {

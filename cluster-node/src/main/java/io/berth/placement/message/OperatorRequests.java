@@ -3,7 +3,7 @@ package io.berth.placement.message;
 import io.berth.placement.LogEntries;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorMessages.StatusReply;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.SettingsColumns;
 import io.berth.placement.state.StateDigest;
@@ -16,7 +16,7 @@ public final class OperatorRequests {
     private OperatorRequests() {}
 
     /** Gives the cluster its initial settings. */
-    public record InitialiseCell(long sessionId, long correlationId, CellSettings settings)
+    public record InitialiseCell(long sessionId, long correlationId, ClusterSettings settings)
             implements IngressMessage {
         @Override
         public void apply(final long timestampNs, final LogEntries log) {

@@ -8,34 +8,34 @@ public final class ClusterTime {
     /** The most that one entry advances cluster time. */
     static final long MAX_STEP_NS = 1_000_000_000L;
 
-    private final CellTable cell;
+    private final ClusterTable cell;
 
-    ClusterTime(final CellTable cell) {
+    ClusterTime(final ClusterTable cell) {
         this.cell = cell;
     }
 
     long nowNs() {
-        return cell.get(CellTable.CLUSTER_TIME_NS);
+        return cell.get(ClusterTable.CLUSTER_TIME_NS);
     }
 
     public void advance(final long timestampNs) {
-        final long last = cell.get(CellTable.LAST_TIMESTAMP_NS);
+        final long last = cell.get(ClusterTable.LAST_TIMESTAMP_NS);
         if (timestampNs > last) {
             final long step = timestampNs - last;
             // A negative step has overflowed, so it certainly exceeds the maximum.
             cell.set(
-                    CellTable.CLUSTER_TIME_NS,
+                    ClusterTable.CLUSTER_TIME_NS,
                     nowNs() + (step < 0 || step > MAX_STEP_NS ? MAX_STEP_NS : step));
         }
-        cell.set(CellTable.LAST_TIMESTAMP_NS, timestampNs);
+        cell.set(ClusterTable.LAST_TIMESTAMP_NS, timestampNs);
     }
 
     public void firstOfTerm(final long timestampNs) {
-        cell.set(CellTable.LAST_TIMESTAMP_NS, timestampNs);
+        cell.set(ClusterTable.LAST_TIMESTAMP_NS, timestampNs);
     }
 
     /** Returns the current entry's wall-clock time since 1970. For display, never for decisions. */
     public long timestampNs() {
-        return cell.get(CellTable.LAST_TIMESTAMP_NS);
+        return cell.get(ClusterTable.LAST_TIMESTAMP_NS);
     }
 }

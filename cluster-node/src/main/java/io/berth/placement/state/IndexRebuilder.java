@@ -233,7 +233,7 @@ final class IndexRebuilder {
             }
         }
         final TenantTable tenants = state.tenants;
-        final long roomStamp = state.cell.get(CellTable.CAPACITY_STAMP);
+        final long roomStamp = state.cell.get(ClusterTable.CAPACITY_STAMP);
         for (int i = 0; i < tenants.highWater(); i++) {
             if (tenants.isLive(i) && tenants.get(i, TenantTable.CAPACITY_WAITERS) > 0) {
                 if (tenants.get(i, TenantTable.SKIPPED_AT) == roomStamp) {

@@ -115,9 +115,9 @@ final class KeepInvariants {
                 "functions waiting for capacity to provision",
                 0,
                 waiters,
-                state.cell.get(CellTable.PROVISION_WAITERS));
+                state.cell.get(ClusterTable.PROVISION_WAITERS));
         holds(
-                state.cell.get(CellTable.PROVISION_CREDITS) <= waiters,
+                state.cell.get(ClusterTable.PROVISION_CREDITS) <= waiters,
                 "provisioning credits exceed the waiting functions",
                 0);
         for (int f = 0; f < functions.highWater(); f++) {

@@ -20,7 +20,7 @@ public final class PlacementState {
 
     public static final int PRIORITIES = 3;
 
-    public final CellTable cell = new CellTable();
+    public final ClusterTable cell = new ClusterTable();
     public final TenantTable tenants = new TenantTable();
     public final FunctionTable functions = new FunctionTable();
     public final WorkerTable workers = new WorkerTable();
@@ -65,22 +65,22 @@ public final class PlacementState {
             ofFunctionSandboxes(FunctionTable.BUSY_HEAD, FunctionTable.BUSY_TAIL);
     public final IndexList tenantWork =
             ofCell(
-                    CellTable.TENANT_WORK_HEAD,
-                    CellTable.TENANT_WORK_TAIL,
+                    ClusterTable.TENANT_WORK_HEAD,
+                    ClusterTable.TENANT_WORK_TAIL,
                     tenants,
                     TenantTable.WORK_PREVIOUS,
                     TenantTable.WORK_NEXT);
     public final IndexList provisionWork =
             ofCell(
-                    CellTable.PROVISION_HEAD,
-                    CellTable.PROVISION_TAIL,
+                    ClusterTable.PROVISION_HEAD,
+                    ClusterTable.PROVISION_TAIL,
                     functions,
                     FunctionTable.PROVISION_PREVIOUS,
                     FunctionTable.PROVISION_NEXT);
     public final IndexList provisionWaiters =
             ofCell(
-                    CellTable.PROVISION_WAIT_HEAD,
-                    CellTable.PROVISION_WAIT_TAIL,
+                    ClusterTable.PROVISION_WAIT_HEAD,
+                    ClusterTable.PROVISION_WAIT_TAIL,
                     functions,
                     FunctionTable.PROVISION_PREVIOUS,
                     FunctionTable.PROVISION_NEXT);
@@ -120,15 +120,15 @@ public final class PlacementState {
                     CommandTable.LIST_NEXT);
     public final IndexList workerSweeps =
             ofCell(
-                    CellTable.SWEEP_HEAD,
-                    CellTable.SWEEP_TAIL,
+                    ClusterTable.SWEEP_HEAD,
+                    ClusterTable.SWEEP_TAIL,
                     workers,
                     WorkerTable.SWEEP_PREVIOUS,
                     WorkerTable.SWEEP_NEXT);
     public final IndexList clientSweeps =
             ofCell(
-                    CellTable.CLIENT_SWEEP_HEAD,
-                    CellTable.CLIENT_SWEEP_TAIL,
+                    ClusterTable.CLIENT_SWEEP_HEAD,
+                    ClusterTable.CLIENT_SWEEP_TAIL,
                     clients,
                     ClientTable.SWEEP_PREVIOUS,
                     ClientTable.SWEEP_NEXT);
@@ -188,7 +188,7 @@ public final class PlacementState {
 
     public final FeatureLevel level = new FeatureLevel();
 
-    public CellSettings settings;
+    public ClusterSettings settings;
     public PolicySettings policy;
 
     private List<RecordTable> allTables() {
@@ -235,7 +235,7 @@ public final class PlacementState {
     }
 
     /** Installs the settings and applies their table size limits. */
-    public void apply(final CellSettings newSettings) {
+    public void apply(final ClusterSettings newSettings) {
         settings = newSettings;
         tenants.bound(newSettings.maxTenants());
         functions.bound(newSettings.maxFunctions());
@@ -257,7 +257,7 @@ public final class PlacementState {
     }
 
     public int cellEpoch() {
-        return cell.get(CellTable.CELL_EPOCH);
+        return cell.get(ClusterTable.CELL_EPOCH);
     }
 
     public boolean isInitialised() {
@@ -265,11 +265,11 @@ public final class PlacementState {
     }
 
     public void countIgnored() {
-        cell.add(CellTable.IGNORED, 1);
+        cell.add(ClusterTable.IGNORED, 1);
     }
 
     public void countRepair() {
-        cell.add(CellTable.REPAIRS, 1);
+        cell.add(ClusterTable.REPAIRS, 1);
     }
 
     // ---- ids
@@ -334,7 +334,8 @@ public final class PlacementState {
 
     /** Returns whether the worker's zone is evacuated, even if the worker is not yet draining. */
     public boolean isEvacuated(final int worker) {
-        return (cell.get(CellTable.EVACUATED_ZONES) >>> workers.get(worker, WorkerTable.ZONE) & 1)
+        return (cell.get(ClusterTable.EVACUATED_ZONES) >>> workers.get(worker, WorkerTable.ZONE)
+                        & 1)
                 != 0;
     }
 

@@ -133,7 +133,7 @@ public class RecordTable {
 
     public final void free(final int index) {
         size--;
-        if (generation(index) == CellIds.MAX_GENERATION) {
+        if (generation(index) == ClusterIds.MAX_GENERATION) {
             status(index, RETIRED);
         } else {
             status(index, FREE);
@@ -147,12 +147,12 @@ public class RecordTable {
     }
 
     final long idOf(final int index, final int cellEpoch) {
-        return CellIds.of(cellEpoch, generation(index), index);
+        return ClusterIds.of(cellEpoch, generation(index), index);
     }
 
     /** Returns the index of the live record with this ID, or {@link #NONE}. */
     public final int find(final long id, final int cellEpoch) {
-        final int index = CellIds.index(id);
+        final int index = ClusterIds.index(id);
         return isLive(index) && idOf(index, cellEpoch) == id ? index : NONE;
     }
 
@@ -323,7 +323,7 @@ public class RecordTable {
         cover(index);
         chunks[index >> CHUNK_BITS][(index & CHUNK_MASK) * words] =
                 generation << RowLayout.GENERATION_SHIFT;
-        if (generation == CellIds.MAX_GENERATION) {
+        if (generation == ClusterIds.MAX_GENERATION) {
             return previous;
         }
         status(index, FREE);

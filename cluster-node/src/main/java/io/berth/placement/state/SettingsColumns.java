@@ -42,7 +42,7 @@ public final class SettingsColumns {
                 from.suspectNs());
     }
 
-    public static void add(final StateDigest digest, final CellSettings s) {
+    public static void add(final StateDigest digest, final ClusterSettings s) {
         if (s == null) {
             digest.add(-1L);
             return;

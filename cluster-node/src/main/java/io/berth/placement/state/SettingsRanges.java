@@ -13,7 +13,7 @@ public final class SettingsRanges {
 
     private SettingsRanges() {}
 
-    public static boolean areValid(final CellSettings s) {
+    public static boolean areValid(final ClusterSettings s) {
         return s != null && areDurationsValid(s) && doDurationsFit(s) && areBoundsValid(s);
     }
 
@@ -22,7 +22,7 @@ public final class SettingsRanges {
      * could start a call already reported LOST (rule 24). Slower ticks would slow cluster time
      * (rule 7). The timeout margin must cover one forward jump of the leader's clock (rule 26).
      */
-    private static boolean doDurationsFit(final CellSettings s) {
+    private static boolean doDurationsFit(final ClusterSettings s) {
         return s.leaseNs() < s.workerShortGraceNs() / PER_CENT * LEASE_PER_CENT_OF_GRACE
                 && s.workerShortGraceNs() <= s.workerLongGraceNs()
                 && s.fastTickNs() <= s.tickNs()
@@ -30,7 +30,7 @@ public final class SettingsRanges {
                 && s.timeoutMarginNs() >= ClusterTime.MAX_STEP_NS;
     }
 
-    private static boolean areDurationsValid(final CellSettings s) {
+    private static boolean areDurationsValid(final ClusterSettings s) {
         return Limits.isDuration(s.clientGraceNs())
                 && Limits.isDuration(s.workerShortGraceNs())
                 && Limits.isDuration(s.workerLongGraceNs())
@@ -43,15 +43,15 @@ public final class SettingsRanges {
                 && Limits.isDuration(s.fastTickNs());
     }
 
-    private static boolean areBoundsValid(final CellSettings s) {
+    private static boolean areBoundsValid(final ClusterSettings s) {
         return s.tenantConcurrency() >= 0
                 && Limits.isIn(s.maxClients(), 1, MAX_CLIENTS)
-                && Limits.isIn(s.maxRequestSlots(), 1, CellIds.MAX_INDICES)
-                && Limits.isIn(s.maxTenants(), 1, CellIds.MAX_INDICES)
-                && Limits.isIn(s.maxFunctions(), 1, CellIds.MAX_INDICES)
-                && Limits.isIn(s.maxWorkers(), 1, CellIds.MAX_INDICES)
-                && Limits.isIn(s.maxSandboxes(), 1, CellIds.MAX_INDICES)
-                && Limits.isIn(s.maxInvocations(), 1, CellIds.MAX_INDICES)
+                && Limits.isIn(s.maxRequestSlots(), 1, ClusterIds.MAX_INDICES)
+                && Limits.isIn(s.maxTenants(), 1, ClusterIds.MAX_INDICES)
+                && Limits.isIn(s.maxFunctions(), 1, ClusterIds.MAX_INDICES)
+                && Limits.isIn(s.maxWorkers(), 1, ClusterIds.MAX_INDICES)
+                && Limits.isIn(s.maxSandboxes(), 1, ClusterIds.MAX_INDICES)
+                && Limits.isIn(s.maxInvocations(), 1, ClusterIds.MAX_INDICES)
                 && Limits.isIn(s.maxStartsPerWorker(), 1, MAX_STARTS)
                 && Limits.isIn(s.maxPayloadLength(), 0, MAX_PAYLOAD)
                 && Limits.isIn(s.featureLevel(), 1, MAX_FEATURE_LEVEL)

@@ -12,9 +12,9 @@ import org.agrona.collections.Long2LongHashMap;
  */
 public final class Slots {
     /** Maximum held slots of shared sandboxes in a cluster, so that function counters fit. */
-    private static final int MAX_SHARED = CellIds.MAX_INDICES;
+    private static final int MAX_SHARED = ClusterIds.MAX_INDICES;
 
-    private static final int NUMBER_SHIFT = Integer.numberOfTrailingZeros(CellIds.MAX_INDICES);
+    private static final int NUMBER_SHIFT = Integer.numberOfTrailingZeros(ClusterIds.MAX_INDICES);
 
     private final SandboxTable sandboxes;
 
@@ -33,7 +33,7 @@ public final class Slots {
     }
 
     public static int sandboxOf(final int slot) {
-        return slot & CellIds.MAX_INDICES - 1;
+        return slot & ClusterIds.MAX_INDICES - 1;
     }
 
     /** Returns the slot's number within its sandbox, from 0, as used in messages. */

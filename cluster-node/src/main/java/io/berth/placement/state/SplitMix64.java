@@ -8,16 +8,16 @@ import io.berth.wire.SplitMix;
  * 0xBF58476D1CE4E5B9; z ^= z >>> 27; z *= 0x94D049BB133111EB; z ^= z >>> 31}.
  */
 public final class SplitMix64 {
-    private final CellTable cell;
+    private final ClusterTable cell;
 
-    public SplitMix64(final CellTable cell) {
+    public SplitMix64(final ClusterTable cell) {
         this.cell = cell;
     }
 
     /** Returns the next 64 random bits. */
     public long next() {
-        final long state = cell.get(CellTable.RANDOM_STATE) + SplitMix.STEP;
-        cell.set(CellTable.RANDOM_STATE, state);
+        final long state = cell.get(ClusterTable.RANDOM_STATE) + SplitMix.STEP;
+        cell.set(ClusterTable.RANDOM_STATE, state);
         return SplitMix.mix(state);
     }
 

@@ -17,7 +17,7 @@ public final class StateInvariants {
     private final WorkerTable workers;
     private final InvocationTable invocations;
     private final ClientTable clients;
-    private final CellTable cell;
+    private final ClusterTable cell;
 
     private StateInvariants(final PlacementState state) {
         this.state = state;
@@ -209,8 +209,8 @@ public final class StateInvariants {
                 checkFunctionName(f);
             }
         }
-        equal("slots held in the cluster", 0, sum(counts[0]), cell.get(CellTable.IN_FLIGHT));
-        equal("calls queued in the cluster", 0, sum(queued), cell.get(CellTable.QUEUED));
+        equal("slots held in the cluster", 0, sum(counts[0]), cell.get(ClusterTable.IN_FLIGHT));
+        equal("calls queued in the cluster", 0, sum(queued), cell.get(ClusterTable.QUEUED));
     }
 
     private static int sum(final int[] values) {
@@ -484,9 +484,10 @@ public final class StateInvariants {
             }
         }
         final boolean hasWork = queue.earliest() != Long.MAX_VALUE;
-        final boolean isHeld = cell.get(CellTable.HELD_EPOCH) > cell.get(CellTable.CELL_EPOCH);
+        final boolean isHeld =
+                cell.get(ClusterTable.HELD_EPOCH) > cell.get(ClusterTable.CELL_EPOCH);
         holds(
-                !hasWork || isHeld || cell.get(CellTable.TIMER_ARMED) == 1,
+                !hasWork || isHeld || cell.get(ClusterTable.TIMER_ARMED) == 1,
                 "work is pending without an armed timer",
                 0);
     }

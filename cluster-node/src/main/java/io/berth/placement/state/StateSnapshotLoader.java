@@ -150,7 +150,7 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
     }
 
     private void readSettings(final SettingsDecoder from) {
-        final CellSettings settings = RecordFields.read(CellSettings.class, from);
+        final ClusterSettings settings = RecordFields.read(ClusterSettings.class, from);
         if (!SettingsRanges.areValid(settings)) {
             throw refused("settings out of range");
         }

@@ -5,14 +5,14 @@ package io.berth.placement.state;
  * index. Tenants that cannot use the free capacity are set aside until more is freed.
  */
 public final class TenantQueue extends LeftistHeap {
-    private final CellTable cell;
+    private final ClusterTable cell;
     private final TenantTable tenants;
 
     TenantQueue(final PlacementState state) {
         super(
                 state.cell,
-                CellTable.QUEUE_ROOT,
-                CellTable.SKIPPED_ROOT,
+                ClusterTable.QUEUE_ROOT,
+                ClusterTable.SKIPPED_ROOT,
                 state.tenants,
                 TenantTable.HEAP_LEFT,
                 TenantTable.HEAP_RIGHT,
@@ -36,6 +36,6 @@ public final class TenantQueue extends LeftistHeap {
 
     /** Returns the next tenant, or -1. */
     public int first() {
-        return cell.get(CellTable.QUEUE_ROOT);
+        return cell.get(ClusterTable.QUEUE_ROOT);
     }
 }

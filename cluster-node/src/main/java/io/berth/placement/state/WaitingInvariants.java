@@ -32,7 +32,7 @@ final class WaitingInvariants {
                 "functions waiting for capacity",
                 0,
                 all,
-                state.cell.get(CellTable.CAPACITY_WAITERS));
+                state.cell.get(ClusterTable.CAPACITY_WAITERS));
         int holders = 0;
         for (int t = 0; t < tenants.highWater(); t++) {
             if (tenants.isLive(t)) {
@@ -50,7 +50,7 @@ final class WaitingInvariants {
                 StateInvariants.equal("functions listed by tenant", t, listed[t], found);
                 holders +=
                         tenants.get(t, TenantTable.HOLDS_AT)
-                                        == state.cell.get(CellTable.CAPACITY_STAMP)
+                                        == state.cell.get(ClusterTable.CAPACITY_STAMP)
                                 ? 1
                                 : 0;
             }
@@ -59,7 +59,7 @@ final class WaitingInvariants {
                 "tenants that are accumulating capacity",
                 0,
                 holders,
-                state.cell.get(CellTable.HOLDERS));
+                state.cell.get(ClusterTable.HOLDERS));
     }
 
     private void checkFunction(final int f) {

@@ -12,7 +12,7 @@ final class WorkerInvariants {
     private final PlacementState state;
     private final SandboxTable sandboxes;
     private final WorkerTable workers;
-    private final CellTable cell;
+    private final ClusterTable cell;
 
     WorkerInvariants(final PlacementState state) {
         this.state = state;
@@ -43,8 +43,8 @@ final class WorkerInvariants {
                 }
             }
         }
-        equal("memory of ACTIVE workers", 0, totalMb, cell.get(CellTable.TOTAL_MB));
-        equal("memory used on ACTIVE workers", 0, usedMb, cell.get(CellTable.USED_MB));
+        equal("memory of ACTIVE workers", 0, totalMb, cell.get(ClusterTable.TOTAL_MB));
+        equal("memory used on ACTIVE workers", 0, usedMb, cell.get(ClusterTable.USED_MB));
         holds(
                 state.fleet.hasSuspects() == suspects > 0,
                 "the suspect flag disagrees with the number of suspect workers",
@@ -138,7 +138,7 @@ final class WorkerInvariants {
                     (workers.get(w, WorkerTable.DRAINING) & WorkerTable.BY_ZONE) != 0;
             holds(
                     isByZone == state.isEvacuated(w)
-                            || cell.get(CellTable.ZONE_CURSOR) != NONE
+                            || cell.get(ClusterTable.ZONE_CURSOR) != NONE
                             || current == WorkerState.DISCONNECTED.value(),
                     "a worker's evacuation flag disagrees with the evacuated zones",
                     w);

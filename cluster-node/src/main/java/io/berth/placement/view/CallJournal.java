@@ -44,7 +44,7 @@ public final class CallJournal {
 
     private final PlacementCore core;
     private final PlacementState state;
-    private final CellDirectory directory;
+    private final ClusterDirectory directory;
     private final InvocationTable table;
     private final FunctionTallies tallies;
     private final CallTotals totals = new CallTotals();
@@ -72,7 +72,7 @@ public final class CallJournal {
     private long workerLostNs = -1;
 
     public CallJournal(final PlacementCore core, final LogEntries entries) {
-        directory = new CellDirectory(core, entries);
+        directory = new ClusterDirectory(core, entries);
         this.core = core;
         state = core.state;
         table = state.invocations;
@@ -111,12 +111,12 @@ public final class CallJournal {
     }
 
     /** Returns a copy of the counters, which any thread may read. */
-    public CellOverview overview() {
+    public ClusterOverview overview() {
         return new OverviewMaker(core, demand).make(totals, tallies, ledger);
     }
 
     /** Returns a view that lists workers and functions. */
-    public CellDirectory directory() {
+    public ClusterDirectory directory() {
         return directory;
     }
 

@@ -6,9 +6,9 @@ import io.berth.schemas.protocol.RejectReason;
 
 /** Call totals counted while this node was leader, so the sum over nodes counts each call once. */
 final class CallTotals {
-    /** A histogram with the buckets of {@link CellOverview.Latency}. */
+    /** A histogram with the buckets of {@link ClusterOverview.Latency}. */
     static final class Durations {
-        private final long[] counts = new long[CellOverview.Latency.BUCKETS];
+        private final long[] counts = new long[ClusterOverview.Latency.BUCKETS];
         private long sumUs;
 
         /** Adds {@code count} durations, all in the bucket of their mean. */
@@ -19,14 +19,14 @@ final class CallTotals {
 
         static int bucketOf(final long ns) {
             int bucket = 0;
-            while (ns > CellOverview.Latency.boundNs(bucket)) {
+            while (ns > ClusterOverview.Latency.boundNs(bucket)) {
                 bucket++;
             }
             return bucket;
         }
 
-        CellOverview.Latency copy() {
-            return new CellOverview.Latency(counts.clone(), sumUs);
+        ClusterOverview.Latency copy() {
+            return new ClusterOverview.Latency(counts.clone(), sumUs);
         }
     }
 

@@ -21,7 +21,7 @@ final class FunctionTallies {
         /** Kept per function, so that another function's rejections cannot displace them. */
         final NoteRing refusals = new NoteRing(REFUSALS);
 
-        final long[] runBuckets = new long[CellOverview.Latency.BUCKETS];
+        final long[] runBuckets = new long[ClusterOverview.Latency.BUCKETS];
         long functionId;
         long calledNs;
         long runs;

@@ -4,16 +4,16 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.PlacementCore;
 import io.berth.placement.WaitLedger;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
-import io.berth.placement.view.CellOverview.FleetLoad;
-import io.berth.placement.view.CellOverview.FunctionUse;
-import io.berth.placement.view.CellOverview.TenantUse;
-import io.berth.placement.view.CellOverview.WorkerUse;
+import io.berth.placement.view.ClusterOverview.FleetLoad;
+import io.berth.placement.view.ClusterOverview.FunctionUse;
+import io.berth.placement.view.ClusterOverview.TenantUse;
+import io.berth.placement.view.ClusterOverview.WorkerUse;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Copies a {@link CellOverview} out of the state, between two entries. */
+/** Copies a {@link ClusterOverview} out of the state, between two entries. */
 final class OverviewMaker {
     private static final int MAX_WORKERS = 256;
 
@@ -66,7 +66,7 @@ final class OverviewMaker {
         state = core.state;
     }
 
-    CellOverview make(
+    ClusterOverview make(
             final CallTotals totals, final FunctionTallies tallies, final WaitLedger waits) {
         final List<FunctionDemand> demand = new ArrayList<>();
         final List<FunctionUse> functions = new ArrayList<>();
@@ -101,15 +101,15 @@ final class OverviewMaker {
                         totals.placements,
                         EnumSet.range(PlacementKind.WARM, PlacementKind.QUEUED));
         placements.put("booked", totals.booked);
-        final CellTable cell = state.cell;
-        return new CellOverview(
+        final ClusterTable cell = state.cell;
+        return new ClusterOverview(
                 state.nowNs(),
-                cell.get(CellTable.QUEUED) + board.heldCalls(NONE, false),
-                cell.get(CellTable.IN_FLIGHT),
+                cell.get(ClusterTable.QUEUED) + board.heldCalls(NONE, false),
+                cell.get(ClusterTable.IN_FLIGHT),
                 state.functions.size(),
                 state.clients.size(),
-                cell.get(CellTable.USED_MB),
-                cell.get(CellTable.TOTAL_MB),
+                cell.get(ClusterTable.USED_MB),
+                cell.get(ClusterTable.TOTAL_MB),
                 workerStates,
                 sandboxStates,
                 placements,

@@ -1,7 +1,7 @@
 package io.berth.placement.view;
 
 import io.berth.placement.PlacementCore;
-import io.berth.placement.state.CellTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
@@ -50,8 +50,8 @@ public final class SandboxNote {
         onWorker = state.fleet.onWorker(function, worker) - 1;
         inZone = state.fleet.inZone(function, state.workers.get(worker, WorkerTable.ZONE)) - 1;
         isHighLoad =
-                (state.cell.get(CellTable.USED_MB) - memoryMb) * 1000
-                        >= state.cell.get(CellTable.TOTAL_MB) * state.policy.highLoadPermille();
+                (state.cell.get(ClusterTable.USED_MB) - memoryMb) * 1000
+                        >= state.cell.get(ClusterTable.TOTAL_MB) * state.policy.highLoadPermille();
         final boolean isProcess =
                 state.functions.get(function, FunctionTable.KIND) == SandboxKind.PROCESS.value();
         isByLoad = core.starts.choice.wasByLoad();

@@ -3,8 +3,8 @@ package io.berth.placement.view;
 import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.PlacementCore;
-import io.berth.placement.state.CellTable;
 import io.berth.placement.state.ClientTable;
+import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
@@ -96,7 +96,7 @@ public final class StateWalk {
                         table.get(i, TenantTable.WEIGHT),
                         table.get(i, TenantTable.SERVED_MB),
                         table.get(i, TenantTable.CAPACITY_WAITERS) > 0,
-                        core.state.cell.get(CellTable.ROUND),
+                        core.state.cell.get(ClusterTable.ROUND),
                         core.state.isInitialised() ? core.roundRobin.deficitMb(i) : 0,
                         table.get(i, TenantTable.QUEUED),
                         table.get(i, TenantTable.IN_FLIGHT));

@@ -14,7 +14,7 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.VersionIndex;
 import io.berth.placement.state.WorkerTable;
-import io.berth.placement.view.CellOverview.Latency;
+import io.berth.placement.view.ClusterOverview.Latency;
 import io.berth.placement.view.FunctionTallies.Tally;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.berth.node.PlacementContext;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.MemberEndpoints;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class MemberNameResolverTest {
     @Test
     void shouldKeepPeersFromChoosingHowTheirAnswersAreSent(@TempDir final Path dir)
             throws Exception {
-        final GroupContext context = new PlacementContext(new TestCell(dir, 1).configuration(0));
+        final GroupContext context = new PlacementContext(new TestCluster(dir, 1).configuration(0));
         context.conclude();
         assertSame(MemberNameResolver.class, context.driverContext().nameResolver().getClass());
         final ChannelUri pinned = ChannelUri.parse(context.consensusContext().egressChannel());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.media.UdpChannel;
 import io.berth.config.ProcessProperties;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.member.AccessSettings;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
@@ -35,7 +35,7 @@ class MemberSourcesTest {
 
     @BeforeEach
     void configure() throws IOException {
-        settings = new TestCell(dir, 3).properties(0);
+        settings = new TestCluster(dir, 3).properties(0);
     }
 
     @Test
@@ -49,7 +49,7 @@ class MemberSourcesTest {
     void shouldOnlyWarnOnReleasedDataUntilSourcesAreSet() throws IOException {
         writeData();
         assertTrue(start().getAsBoolean());
-        TestCell.await(30, () -> "a warning", () -> {}, () -> !said.isEmpty());
+        TestCluster.await(30, () -> "a warning", () -> {}, () -> !said.isEmpty());
         assertTrue(said.get(0).startsWith("warning: 127.0.0.9 sends"), said::toString);
 
         access.keep(AccessList.OPEN);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.security.SessionProxy;
 import io.berth.cluster.Principal;
 import io.berth.cluster.SessionLimits;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.schemas.protocol.KeyRole;
@@ -47,7 +47,7 @@ class SessionAuthenticatorTest {
 
     @BeforeEach
     void start(@TempDir final Path directory) throws IOException {
-        configuration = new TestCell(directory, 1).configuration(0);
+        configuration = new TestCluster(directory, 1).configuration(0);
         Files.createDirectories(configuration.nodeDir());
         access = new NodeAccess(configuration, line -> {});
         authenticator =

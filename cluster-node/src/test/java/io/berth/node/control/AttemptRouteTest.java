@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.berth.cluster.ServiceWindow;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.repeat.AttemptQuery;
@@ -22,7 +22,7 @@ class AttemptRouteTest {
     @Test
     void shouldNotSpeakForAllWorkersWhileItIsCutOffFromItsCell(@TempDir final Path dir)
             throws IOException {
-        final NodeConfiguration node = new TestCell(dir, 1).configuration(0);
+        final NodeConfiguration node = new TestCluster(dir, 1).configuration(0);
         Files.createDirectories(node.nodeDir());
         final NodeAccess caughtUp = new NodeAccess(node, line -> {});
         caughtUp.view().list(AccessList.OPEN);

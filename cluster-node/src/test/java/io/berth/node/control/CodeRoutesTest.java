@@ -15,7 +15,7 @@ import io.berth.code.SourceTree;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.Sha256;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.schemas.protocol.KeyRole;
@@ -47,11 +47,11 @@ class CodeRoutesTest {
     @TempDir private Path dir;
     private final List<ControlServer> servers = new ArrayList<>();
     private final List<CodeStore> stores = new ArrayList<>();
-    private TestCell cell;
+    private TestCluster cell;
     private volatile long quotaMb;
 
     private void serve(final int nodes, final AccessList keys) throws IOException {
-        cell = new TestCell(dir, nodes);
+        cell = new TestCluster(dir, nodes);
         for (int id = 0; id < nodes; id++) {
             final NodeConfiguration node = cell.configuration(id);
             Files.createDirectories(node.nodeDir());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.storage.BackupManifest;
 import io.berth.node.storage.BackupStoreTest;
 import java.io.ByteArrayOutputStream;
@@ -34,7 +34,7 @@ class ControlClientTest {
 
     @BeforeEach
     void serve() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(TestCell.HOST, 0), 0);
+        server = HttpServer.create(new InetSocketAddress(TestCluster.HOST, 0), 0);
         server.createContext(
                 "/",
                 exchange -> {
@@ -45,7 +45,7 @@ class ControlClientTest {
                     }
                 });
         server.start();
-        client = new ControlClient(TestCell.HOST + ":" + server.getAddress().getPort(), null);
+        client = new ControlClient(TestCluster.HOST + ":" + server.getAddress().getPort(), null);
     }
 
     @AfterEach

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.control.ControlException;
 import io.berth.control.ControlGate;
 import io.berth.control.Sha256;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
@@ -53,7 +53,7 @@ class ControlServerTest implements ControlServer.Restarts {
 
     @BeforeEach
     void serve() throws IOException {
-        configuration = new TestCell(dir, 3).configuration(1);
+        configuration = new TestCluster(dir, 3).configuration(1);
         Files.createDirectories(configuration.nodeDir());
         server = new ControlServer(configuration, said::add, this);
     }
@@ -87,7 +87,8 @@ class ControlServerTest implements ControlServer.Restarts {
 
     private String send(final String request, final String... headers) throws IOException {
         try (Socket socket =
-                new Socket(TestCell.HOST, MemberEndpoints.port(configuration.self().ingress()))) {
+                new Socket(
+                        TestCluster.HOST, MemberEndpoints.port(configuration.self().ingress()))) {
             socket.setSoTimeout(30_000);
             socket.getOutputStream()
                     .write(

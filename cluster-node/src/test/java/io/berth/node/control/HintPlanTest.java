@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.cluster.ChangeSignal;
 import io.berth.control.CodeHint;
-import io.berth.placement.view.CellDirectory.Candidate;
+import io.berth.placement.view.ClusterDirectory.Candidate;
 import io.berth.placement.view.RecentCode;
 import java.io.IOException;
 import java.util.List;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.cluster.CountingHeart;
 import io.berth.node.PlacementContext;
-import io.berth.node.TestCell;
 import io.berth.node.TestClient;
+import io.berth.node.TestCluster;
 import io.berth.node.member.NodeOperations;
 import io.berth.node.member.NodeStatus;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
@@ -32,7 +32,8 @@ class GroupHostTest {
     private final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
     private final List<CountingHeart> hearts = new CopyOnWriteArrayList<>();
 
-    private GroupHost launch(final TestCell cell, final int node, final Runnable terminationHook) {
+    private GroupHost launch(
+            final TestCluster cell, final int node, final Runnable terminationHook) {
         return GroupHost.launch(
                 new PlacementContext(cell.configuration(node))
                         .heartFactory(CountingHeart.factory(hearts::add))
@@ -51,7 +52,7 @@ class GroupHostTest {
     @Test
     void shouldGiveAllItsPartsTheOneClockThatNobodySets(@TempDir final Path dir) throws Exception {
         final GroupContext context =
-                new PlacementContext(new TestCell(dir, 1).configuration(0))
+                new PlacementContext(new TestCluster(dir, 1).configuration(0))
                         .heartFactory(CountingHeart.factory(hearts::add));
         context.conclude();
 
@@ -68,7 +69,7 @@ class GroupHostTest {
         for (final int members : List.of(1, 3)) {
             final GroupContext context =
                     new PlacementContext(
-                            new TestCell(
+                            new TestCluster(
                                             Files.createDirectory(dir.resolve("of-" + members)),
                                             members)
                                     .configuration(0));
@@ -84,7 +85,7 @@ class GroupHostTest {
     void shouldWarnThatAnotherAuthenticatorTakesNoKeys(@TempDir final Path dir) throws Exception {
         final String property = "aeron.cluster.authenticator.supplier";
         final GroupContext context =
-                new PlacementContext(new TestCell(dir, 1).configuration(0)).log(log::add);
+                new PlacementContext(new TestCluster(dir, 1).configuration(0)).log(log::add);
         context.conclude();
         context.consensusContext();
         assertFalse(log.toString().contains(property), log::toString);
@@ -101,7 +102,7 @@ class GroupHostTest {
     @Test
     void shouldElectInitialiseTheCellAnswerAndRestartFromASnapshot(@TempDir final Path dir)
             throws Exception {
-        final TestCell cell = new TestCell(dir, 1);
+        final TestCluster cell = new TestCluster(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
         final long entriesBefore;
         try (GroupHost node = launch(cell, 0, () -> {});
@@ -110,7 +111,7 @@ class GroupHostTest {
             client.awaitAnswer(ClientWelcomeDecoder.TEMPLATE_ID, 0);
             assertEquals(77, client.welcomedClientId);
             assertEquals(1L, client.egressNumbers.get(0));
-            TestCell.await(
+            TestCluster.await(
                     10,
                     () -> "the cell is initialised",
                     client::poll,
@@ -128,7 +129,7 @@ class GroupHostTest {
             assertEquals(0, status.internalErrors());
 
             assertTrue(NodeOperations.requestSnapshot(aeronDir));
-            TestCell.await(
+            TestCluster.await(
                     10,
                     () -> "a snapshot",
                     client::poll,
@@ -157,12 +158,12 @@ class GroupHostTest {
 
     @Test
     void shouldEndTheNodeWhenItsSnapshotIsRefused(@TempDir final Path dir) throws Exception {
-        final TestCell cell = new TestCell(dir, 1);
+        final TestCluster cell = new TestCluster(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
         try (GroupHost node = launch(cell, 0, () -> {});
                 TestClient client = new TestClient(cell, clientDir(node))) {
             assertTrue(NodeOperations.requestSnapshot(aeronDir));
-            TestCell.await(
+            TestCluster.await(
                     10,
                     () -> "a snapshot",
                     client::poll,
@@ -192,7 +193,7 @@ class GroupHostTest {
 
     @Test
     void shouldEndTheNodeWhenAnEntryFailsHalfApplied(@TempDir final Path dir) throws Exception {
-        final TestCell cell = new TestCell(dir, 1);
+        final TestCluster cell = new TestCluster(dir, 1);
         final CountDownLatch terminated = new CountDownLatch(1);
         try (GroupHost node = launch(cell, 0, terminated::countDown);
                 TestClient client = new TestClient(cell, clientDir(node))) {
@@ -213,7 +214,7 @@ class GroupHostTest {
     @Test
     void shouldElectANewLeaderWithinHalfASecondOfAGracefulClose(@TempDir final Path dir)
             throws Exception {
-        final TestCell cell = new TestCell(dir, 3);
+        final TestCluster cell = new TestCluster(dir, 3);
         final GroupHost[] nodes = new GroupHost[3];
         TestClient client = null;
         try {
@@ -229,7 +230,7 @@ class GroupHostTest {
             final Thread closer = new Thread(closing::close);
             final long startNs = System.nanoTime();
             closer.start();
-            TestCell.await(10, () -> "another leader", () -> {}, () -> leaderOf(nodes) >= 0);
+            TestCluster.await(10, () -> "another leader", () -> {}, () -> leaderOf(nodes) >= 0);
             final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
             System.out.println("graceful close to new leader: " + tookMs + " ms");
             client.queryStatusUntilAnswered();

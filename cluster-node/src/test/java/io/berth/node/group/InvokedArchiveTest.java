@@ -8,7 +8,7 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.MediaDriver;
 import io.berth.node.PlacementContext;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import java.nio.file.Path;
 import org.agrona.concurrent.AgentInvoker;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +29,7 @@ class InvokedArchiveTest {
 
     @BeforeEach
     void launch() throws Exception {
-        context = new PlacementContext(new TestCell(dir, 1).configuration(0));
+        context = new PlacementContext(new TestCluster(dir, 1).configuration(0));
         context.conclude();
         driver = MediaDriver.launch(context.driverContext().dirDeleteOnShutdown(true));
         context.makeDirectories();

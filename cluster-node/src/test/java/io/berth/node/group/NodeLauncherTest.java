@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.node.BerthNode;
 import io.berth.node.NodeProcess;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeOperations;
 import io.berth.node.member.NodeStartException;
@@ -28,13 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class NodeLauncherTest {
     @TempDir private Path dir;
-    private TestCell cell;
+    private TestCluster cell;
     private Properties properties;
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @BeforeEach
     void makeCell() throws Exception {
-        cell = new TestCell(dir, 1);
+        cell = new TestCluster(dir, 1);
         properties = cell.properties(0);
     }
 
@@ -94,7 +94,7 @@ class NodeLauncherTest {
     void shouldSayWhichPortIsInUse() throws Exception {
         final String consensus = MemberEndpoints.parse(cell.members).get(0).consensus();
         try (DatagramChannel taken = DatagramChannel.open()) {
-            taken.bind(new InetSocketAddress(TestCell.HOST, MemberEndpoints.port(consensus)));
+            taken.bind(new InetSocketAddress(TestCluster.HOST, MemberEndpoints.port(consensus)));
             assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         }
         assertOneLine("the consensus endpoint " + consensus + " of node 0 is in use");
@@ -103,7 +103,7 @@ class NodeLauncherTest {
     @Test
     void shouldSayThatAnAddressIsNotOfThisMachine() throws Exception {
         properties.setProperty(
-                "berth.cluster.members", cell.members.replace(TestCell.HOST, "192.0.2.1"));
+                "berth.cluster.members", cell.members.replace(TestCluster.HOST, "192.0.2.1"));
         assertEquals(NodeStartException.EXIT_ENVIRONMENT, runConfigured());
         assertOneLine("is not an address of this machine");
     }
@@ -154,7 +154,7 @@ class NodeLauncherTest {
         }
         try (NodeProcess second = new NodeProcess(cell, file)) {
             second.awaitReady();
-            TestCell.await(
+            TestCluster.await(
                     20,
                     () -> "a leader after the restart: " + second.err(),
                     () -> {},

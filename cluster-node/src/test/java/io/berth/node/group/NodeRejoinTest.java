@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.cluster.RecordingLog;
 import io.berth.node.PlacementContext;
-import io.berth.node.TestCell;
 import io.berth.node.TestClient;
+import io.berth.node.TestCluster;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
@@ -58,7 +58,7 @@ class NodeRejoinTest {
     @Test
     void shouldLetAllNodesOfANewCellStartAndOneComeBackWithoutDataBeforeAnySnapshot()
             throws Exception {
-        final TestCell cell = new TestCell(dir, NODES);
+        final TestCluster cell = new TestCluster(dir, NODES);
         final List<CompletableFuture<Void>> rejoins = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             final NodeConfiguration configuration = cell.configuration(i);
@@ -82,10 +82,10 @@ class NodeRejoinTest {
     }
 
     /** A node without data has no record of the members, so only the leader can tell it. */
-    private void assertRefusesToFetchWithFiveMembers(final TestCell cell, final int node)
+    private void assertRefusesToFetchWithFiveMembers(final TestCluster cell, final int node)
             throws IOException {
         final String[] five =
-                new TestCell(Files.createDirectory(dir.resolve("five")), 5).members.split("\\|");
+                new TestCluster(Files.createDirectory(dir.resolve("five")), 5).members.split("\\|");
         final Properties properties = cell.properties(node);
         properties.setProperty(
                 MemberEndpoints.KEY, String.join("|", cell.members, five[3], five[4]));
@@ -106,7 +106,7 @@ class NodeRejoinTest {
     /** Cut off once, and with a leader that restarts meanwhile. */
     @Test
     void shouldFetchSnapshotAndLogFromTheLeaderWhereTheOthersHavePurgedTheirs() throws Exception {
-        final TestCell cell = new TestCell(dir, NODES);
+        final TestCluster cell = new TestCluster(dir, NODES);
         for (int i = 0; i < NODES; i++) {
             nodes[i] = launch(cell.configuration(i));
         }
@@ -122,7 +122,8 @@ class NodeRejoinTest {
         final CompletableFuture<Void> rejoin =
                 CompletableFuture.runAsync(
                         () -> NodeRejoin.run(configuration, log::add, () -> false));
-        TestCell.await(LIMIT_S, log::toString, () -> {}, () -> hasLogged("fetching the snapshot"));
+        TestCluster.await(
+                LIMIT_S, log::toString, () -> {}, () -> hasLogged("fetching the snapshot"));
         nodes[leader].close();
         nodes[leader] = launch(cell.configuration(leader));
         rejoin.get(LIMIT_S, TimeUnit.SECONDS);
@@ -136,7 +137,7 @@ class NodeRejoinTest {
         awaitFollowing(configuration, committed);
     }
 
-    private NodeConfiguration empty(final TestCell cell, final int node) {
+    private NodeConfiguration empty(final TestCluster cell, final int node) {
         nodes[node].close();
         final NodeConfiguration configuration = cell.configuration(node);
         IoUtil.delete(configuration.nodeDir().toFile(), false);
@@ -146,7 +147,7 @@ class NodeRejoinTest {
     private void awaitFollowing(final NodeConfiguration configuration, final long committed) {
         final int node = configuration.nodeId();
         nodes[node] = launch(configuration);
-        TestCell.await(
+        TestCluster.await(
                 LIMIT_S,
                 () -> "the emptied node follows: " + status(node) + log,
                 () -> {},
@@ -159,7 +160,7 @@ class NodeRejoinTest {
 
     @Test
     void shouldComeBackAfterTheOthersHavePurgedWhatItLacks() throws Exception {
-        final TestCell cell = new TestCell(dir, NODES);
+        final TestCluster cell = new TestCluster(dir, NODES);
         for (int i = 0; i < NODES; i++) {
             nodes[i] = launch(cell.configuration(i));
         }
@@ -190,7 +191,7 @@ class NodeRejoinTest {
 
     @Test
     void shouldTakeNoPartWhileOthersAreSilentAndEndWhenItIsToStop() throws Exception {
-        final TestCell cell = new TestCell(dir, NODES);
+        final TestCluster cell = new TestCluster(dir, NODES);
         final long startNs = System.nanoTime();
 
         NodeRejoin.run(
@@ -206,7 +207,7 @@ class NodeRejoinTest {
     }
 
     /** More than a segment of log on all nodes, then snapshots, then no more log before them. */
-    private void fillAndPurge(final TestCell cell, final int leader, final int without) {
+    private void fillAndPurge(final TestCluster cell, final int leader, final int without) {
         final Path clientDir =
                 cell.configuration(leader).aeronDir().resolveSibling("rejoin-" + dir.hashCode());
         try (TestClient client = new TestClient(cell, clientDir)) {
@@ -221,7 +222,7 @@ class NodeRejoinTest {
                 if (node == without) {
                     continue;
                 }
-                TestCell.await(
+                TestCluster.await(
                         LIMIT_S,
                         () -> "a snapshot of node " + node,
                         client::poll,
@@ -248,7 +249,7 @@ class NodeRejoinTest {
 
     private int awaitLeader() {
         final int[] leader = {-1};
-        TestCell.await(
+        TestCluster.await(
                 LIMIT_S,
                 () -> "a leader: " + log,
                 () -> {},

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.storage.SnapshotBackup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,9 +24,9 @@ class MembershipTest {
 
     @BeforeEach
     void layOutDataWithoutARecord(@TempDir final Path dir) throws IOException {
-        ofOne = new TestCell(Files.createDirectory(dir.resolve("one")), 1).configuration(0);
+        ofOne = new TestCluster(Files.createDirectory(dir.resolve("one")), 1).configuration(0);
         data = ofOne.nodeDir();
-        final TestCell three = new TestCell(dir, 3);
+        final TestCluster three = new TestCluster(dir, 3);
         final Properties sameData = three.properties(0);
         sameData.setProperty("berth.node.dir", data.toString());
         ofThree = NodeConfiguration.load(three.write(sameData));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeConfigurationTest {
     @TempDir private Path dir;
-    private TestCell cell;
+    private TestCluster cell;
     private Properties file;
     private final Map<String, String> environment = new HashMap<>();
     private final Properties system = new Properties();
 
     @BeforeEach
     void makeCell() throws Exception {
-        cell = new TestCell(dir, 3);
+        cell = new TestCluster(dir, 3);
         file = cell.properties(1);
     }
 

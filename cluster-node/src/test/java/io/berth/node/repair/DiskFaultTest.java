@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.berth.code.FileTrees;
 import io.berth.node.PlacementContext;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.disk.LogSync;
 import io.berth.node.disk.Recovery;
 import io.berth.node.disk.Scrub;
@@ -62,9 +62,9 @@ class DiskFaultTest {
 
     @BeforeAll
     static void runANode() throws IOException {
-        final NodeConfiguration configuration = new TestCell(original, 1).configuration(0);
+        final NodeConfiguration configuration = new TestCluster(original, 1).configuration(0);
         try (GroupHost node = GroupHost.launch(new PlacementContext(configuration))) {
-            TestCell.await(
+            TestCluster.await(
                     30,
                     () -> "a sync",
                     () -> {},
@@ -77,7 +77,7 @@ class DiskFaultTest {
 
     @BeforeEach
     void configure() throws IOException {
-        member = new TestCell(dir, 3).configuration(0);
+        member = new TestCluster(dir, 3).configuration(0);
         nodeDir = member.nodeDir();
     }
 
@@ -144,7 +144,7 @@ class DiskFaultTest {
             new SyncKeeper(ctx, null, scrubber)
                     .onFailure(new SyncFailedException("0-0.rec: Input/output error"));
 
-            TestCell.await(30, log::toString, () -> {}, () -> ends.get() > 0);
+            TestCluster.await(30, log::toString, () -> {}, () -> ends.get() > 0);
         }
         assertEquals("0-0.rec: Input/output error", NodeRepair.reason(nodeDir));
     }

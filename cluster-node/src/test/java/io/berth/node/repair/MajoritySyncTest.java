@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.cluster.Durability;
 import io.berth.control.ControlException;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,7 +36,7 @@ class MajoritySyncTest {
     }
 
     private void awaitRelease() {
-        TestCell.await(
+        TestCluster.await(
                 30, () -> "the release", () -> {}, () -> durability.onMajority() == POSITION);
     }
 
@@ -51,7 +51,7 @@ class MajoritySyncTest {
                             questions.incrementAndGet();
                             return slow.get();
                         })) {
-            TestCell.await(30, () -> "three questions", () -> {}, () -> questions.get() >= 3);
+            TestCluster.await(30, () -> "three questions", () -> {}, () -> questions.get() >= 3);
             assertEquals(POSITION - 1, durability.onMajority());
 
             slow.set(POSITION);
@@ -99,7 +99,7 @@ class MajoritySyncTest {
                     return MajoritySync.CANNOT_SYNC;
                 };
         try (MajoritySync ignored = start(0, faulty, faulty)) {
-            TestCell.await(
+            TestCluster.await(
                     30,
                     () -> "questions",
                     () -> {},

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.node.BerthNode;
-import io.berth.node.TestCell;
+import io.berth.node.TestCluster;
 import io.berth.node.group.NodeLauncher;
 import io.berth.node.member.Membership;
 import io.berth.placement.PlacementOutput;
@@ -47,7 +47,7 @@ class NodeRepairTest {
 
     @Test
     void shouldRepairOnlyTheNodeWhoseStateDiffersAndKeepItsData() throws IOException {
-        final TestCell cell = new TestCell(dir, NODES);
+        final TestCluster cell = new TestCluster(dir, NODES);
         final PrintStream lines = new PrintStream(log, true);
         for (int node = 0; node < NODES; node++) {
             final NodeLauncher launcher =
@@ -64,7 +64,7 @@ class NodeRepairTest {
         }
         final Path odd = cell.configuration(1).nodeDir();
 
-        TestCell.await(
+        TestCluster.await(
                 120,
                 log::toString,
                 () -> {},

@@ -11,8 +11,8 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.berth.code.FileTrees;
 import io.berth.node.PlacementContext;
-import io.berth.node.TestCell;
 import io.berth.node.TestClient;
+import io.berth.node.TestCluster;
 import io.berth.node.disk.DamageException;
 import io.berth.node.disk.LogSync;
 import io.berth.node.disk.Recovery;
@@ -63,13 +63,13 @@ class RecoveryTest {
 
     @TempDir private Path dir;
     private final List<String> notes = new CopyOnWriteArrayList<>();
-    private TestCell cell;
+    private TestCluster cell;
     private Path nodeDir;
 
     /** The log has two segments and two snapshots, and its last 30 kB are not synced. */
     @BeforeAll
     static void runAndCopy() throws IOException {
-        final TestCell cell = new TestCell(original, 1);
+        final TestCluster cell = new TestCluster(original, 1);
         final NodeConfiguration configuration = cell.configuration(0);
         final Path aeronDir = configuration.aeronDir();
         final Path clusterDir = configuration.nodeDir().resolve("cluster");
@@ -77,7 +77,7 @@ class RecoveryTest {
                 TestClient client =
                         new TestClient(
                                 cell, aeronDir.resolveSibling("recovery-" + original.hashCode()))) {
-            TestCell.await(
+            TestCluster.await(
                     30,
                     () -> "settings",
                     client::poll,
@@ -86,7 +86,7 @@ class RecoveryTest {
                 final int wanted = count;
                 fill(client, aeronDir, count == 1 ? SEGMENT : 30_000);
                 assertTrue(NodeOperations.requestSnapshot(aeronDir));
-                TestCell.await(
+                TestCluster.await(
                         30,
                         () -> "a snapshot",
                         client::poll,
@@ -95,7 +95,7 @@ class RecoveryTest {
             digests = node.context().window().digests();
             final long beforeChange = fill(client, aeronDir, 30_000);
             client.sendSetFeatureLevel(FeatureLevel.NEWEST);
-            TestCell.await(
+            TestCluster.await(
                     30,
                     () -> "a sync",
                     client::poll,
@@ -120,7 +120,7 @@ class RecoveryTest {
             client.send(message, message.capacity());
         }
         client.queryStatusUntilAnswered();
-        TestCell.await(
+        TestCluster.await(
                 30,
                 () -> "the log to grow",
                 client::poll,
@@ -152,7 +152,7 @@ class RecoveryTest {
 
     @BeforeEach
     void copyCrashedNode() throws IOException {
-        cell = new TestCell(dir, 1);
+        cell = new TestCluster(dir, 1);
         nodeDir = copy(crashed, cell.configuration(0).nodeDir());
     }
 
@@ -394,7 +394,7 @@ class RecoveryTest {
         final NodeConfiguration configuration = cell.configuration(0);
         try (GroupHost ignored =
                 GroupHost.launch(new PlacementContext(configuration).log(notes::add))) {
-            TestCell.await(
+            TestCluster.await(
                     30,
                     () -> "a leader with the old state: " + notes,
                     () -> {},

@@ -7,8 +7,8 @@ import io.berth.cluster.CountingHeart;
 import io.berth.cluster.NodeStorage;
 import io.berth.cluster.StoragePolicy;
 import io.berth.node.PlacementContext;
-import io.berth.node.TestCell;
 import io.berth.node.TestClient;
+import io.berth.node.TestCluster;
 import io.berth.node.group.GroupContext;
 import io.berth.node.group.GroupHost;
 import io.berth.node.member.NodeOperations;
@@ -41,7 +41,7 @@ class StorageKeeperTest {
     @Test
     void shouldKeepTheDisksOfACellBoundedWhileTheLogGrows(@TempDir final Path dir)
             throws Exception {
-        final TestCell cell = new TestCell(dir, NODES);
+        final TestCluster cell = new TestCluster(dir, NODES);
         final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
         final UnsafeBuffer garbage = new UnsafeBuffer(new byte[1_000]);
         final List<GroupHost> nodes = new ArrayList<>();
@@ -68,7 +68,7 @@ class StorageKeeperTest {
                             client.send(garbage, garbage.capacity());
                         }
                     }
-                    TestCell.await(
+                    TestCluster.await(
                             60,
                             () -> "a snapshot, and little of the log: " + logFiles(dir),
                             client::poll,
@@ -87,7 +87,7 @@ class StorageKeeperTest {
 
     @Test
     void shouldGoOnWithoutASnapshotThatDoesNotFit(@TempDir final Path dir) throws Exception {
-        final TestCell cell = new TestCell(dir, 1);
+        final TestCluster cell = new TestCluster(dir, 1);
         final Path aeronDir = cell.configuration(0).aeronDir();
         final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
         final GroupContext context =
@@ -102,7 +102,7 @@ class StorageKeeperTest {
                                 cell,
                                 aeronDir.resolveSibling(aeronDir.getFileName() + "-client"))) {
             assertTrue(NodeOperations.requestSnapshot(aeronDir));
-            TestCell.await(
+            TestCluster.await(
                     30,
                     () -> "it says why: " + log,
                     client::poll,
@@ -113,7 +113,7 @@ class StorageKeeperTest {
     }
 
     /** That every node has taken. */
-    private static long snapshots(final TestCell cell) {
+    private static long snapshots(final TestCluster cell) {
         return IntStream.range(0, NODES)
                 .mapToLong(
                         i ->

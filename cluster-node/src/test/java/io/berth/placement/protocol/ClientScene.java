@@ -2,7 +2,7 @@ package io.berth.placement.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** One client with one placed invocation, or with none of it known. */
 final class ClientScene implements TableTests.Scene {
-    private static final long FAR = 3_600 * TestCell.SECOND;
+    private static final long FAR = 3_600 * TestCluster.SECOND;
     private static final long FUTURE_TOKEN = 0x7F00_0000_0000_0001L;
     private static final Set<String> CONCERNS =
             Set.of(
@@ -25,7 +25,7 @@ final class ClientScene implements TableTests.Scene {
                     "revokeToken",
                     "cancelRun");
 
-    private final TestCell cell = new TestCell();
+    private final TestCluster cell = new TestCluster();
     private final TestWorker worker = cell.worker("w1", 128, 500);
     private final long functionId = cell.createFunction("f", 128, FAR, FAR);
     private final TestClient client;
@@ -36,7 +36,7 @@ final class ClientScene implements TableTests.Scene {
     ClientScene(final String state, final String event) {
         if (state.equals("UNKNOWN")) {
             client = new TestClient(8_001, cell.newSession());
-            client.clientId = CellIds.of(0, 9, 5);
+            client.clientId = ClusterIds.of(0, 9, 5);
         } else {
             client = cell.client(8_001);
             enter(state);
@@ -44,7 +44,7 @@ final class ClientScene implements TableTests.Scene {
     }
 
     @Override
-    public TestCell cell() {
+    public TestCluster cell() {
         return cell;
     }
 
@@ -79,7 +79,7 @@ final class ClientScene implements TableTests.Scene {
             cell.closeSession(client.sessionId);
         }
         if (state.equals("ENDING")) {
-            cell.pass(10_500 * TestCell.MS);
+            cell.pass(10_500 * TestCluster.MS);
         }
     }
 
@@ -90,11 +90,11 @@ final class ClientScene implements TableTests.Scene {
             case "Hello with its nonce, same session" -> cell.helloNew(known(), client.sessionId);
             case "Hello with its id and secret, new session" -> resumeOnNewSession();
             case "Hello with its id and another secret" ->
-                    hello(TestCell.PRINCIPAL, client.secretHigh + 1, 0);
+                    hello(TestCluster.PRINCIPAL, client.secretHigh + 1, 0);
             case "Hello with its id, another principal" ->
-                    hello(TestCell.PRINCIPAL + 1, client.secretHigh, 0);
+                    hello(TestCluster.PRINCIPAL + 1, client.secretHigh, 0);
             case "Hello that shows a token never issued" ->
-                    hello(TestCell.PRINCIPAL, client.secretHigh, FUTURE_TOKEN);
+                    hello(TestCluster.PRINCIPAL, client.secretHigh, FUTURE_TOKEN);
             case "the cell epoch is raised, then Hello with its id and secret" -> {
                 cell.raiseEpoch();
                 resumeOnNewSession();
@@ -110,12 +110,12 @@ final class ClientScene implements TableTests.Scene {
                     cell.resync(cell.newSession(), client.clientId, 0, 1);
             case "its session is closed" -> cell.closeSession(client.sessionId);
             case "another session is closed" -> cell.closeSession(cell.newSession());
-            case "10 s pass" -> cell.pass(10_500 * TestCell.MS);
+            case "10 s pass" -> cell.pass(10_500 * TestCluster.MS);
             case "ClientGoodbye" -> cell.goodbye(client.sessionId, client.clientId);
             case "its open invocation ends CANCELLED" -> word(WorkerEventKind.CANCELLED, token);
             case "an operator cancels its open invocation" -> cell.cancelInvocation(invocationId);
             case "its session says Hello as another client" ->
-                    cell.hello(client.sessionId, TestCell.PRINCIPAL, 31_337, 0, 0, 0, 0, 16);
+                    cell.hello(client.sessionId, TestCluster.PRINCIPAL, 31_337, 0, 0, 0, 0, 16);
             default -> throw new AssertionError("unknown event " + what);
         }
         return cell.heard().stream()
@@ -150,7 +150,7 @@ final class ClientScene implements TableTests.Scene {
     }
 
     private void invoke(final long sessionId) {
-        cell.invoke(sessionId, client.clientId, 0, 1, functionId, FAR, 10, TestCell.MAY_WAIT);
+        cell.invoke(sessionId, client.clientId, 0, 1, functionId, FAR, 10, TestCluster.MAY_WAIT);
     }
 
     private void word(final WorkerEventKind kind, final long eventToken) {

@@ -17,12 +17,12 @@ import java.util.List;
 final class InvocationScene implements TableTests.Scene {
     private static final String FUNCTION = "f";
     private static final long SEQUENCE = 1;
-    private static final long FAR = 60 * TestCell.SECOND;
+    private static final long FAR = 60 * TestCluster.SECOND;
     private static final long LENGTH = 10;
 
-    private final TestCell cell = new TestCell();
+    private final TestCluster cell = new TestCluster();
     private final long functionId =
-            cell.createFunction(FUNCTION, 128, 10 * TestCell.SECOND, 600 * TestCell.SECOND);
+            cell.createFunction(FUNCTION, 128, 10 * TestCluster.SECOND, 600 * TestCluster.SECOND);
     private final TestWorker worker = cell.worker("w1", 256, 500);
     private final TestClient other = cell.client(8_001);
     private final TestClient client = cell.client(8_002);
@@ -45,7 +45,7 @@ final class InvocationScene implements TableTests.Scene {
     }
 
     @Override
-    public TestCell cell() {
+    public TestCluster cell() {
         return cell;
     }
 
@@ -121,10 +121,10 @@ final class InvocationScene implements TableTests.Scene {
 
     private static long deadlineFor(final String state, final String event) {
         if (state.equals("EXPIRED") || state.equals("REJECTED")) {
-            return TestCell.SECOND;
+            return TestCluster.SECOND;
         }
         if (event.equals("its deadline passes")) {
-            return state.equals("REVOKING") ? 5 * TestCell.SECOND : TestCell.SECOND;
+            return state.equals("REVOKING") ? 5 * TestCluster.SECOND : TestCluster.SECOND;
         }
         return FAR;
     }
@@ -139,7 +139,7 @@ final class InvocationScene implements TableTests.Scene {
                     functionId,
                     FAR,
                     LENGTH,
-                    TestCell.MAY_WAIT);
+                    TestCluster.MAY_WAIT);
         }
         final List<TestWorker.Sandbox> started = List.copyOf(worker.sandboxes.values());
         assertEquals(2, started.size(), "sandboxes started");
@@ -155,7 +155,7 @@ final class InvocationScene implements TableTests.Scene {
         if (!waits) {
             completeBlocker(0);
         }
-        invoke(SEQUENCE, TestCell.MAY_WAIT);
+        invoke(SEQUENCE, TestCluster.MAY_WAIT);
         invocationId = cell.the(waits ? "waiting" : "placed").number("invocationId");
         if (!waits) {
             held = sandboxes[0];
@@ -166,11 +166,11 @@ final class InvocationScene implements TableTests.Scene {
             case "QUEUED", "PLACED" -> {
                 // there already
             }
-            case "REVOKING" -> cell.pass(2_200 * TestCell.MS);
-            case "EXPIRED", "REJECTED" -> cell.pass(1_200 * TestCell.MS);
+            case "REVOKING" -> cell.pass(2_200 * TestCluster.MS);
+            case "EXPIRED", "REJECTED" -> cell.pass(1_200 * TestCluster.MS);
             case "CANCELLING" -> cancel();
             case "RELEASING" -> release(token);
-            case "DETACHED" -> supersede(TestCell.PREVIOUS_ENDED);
+            case "DETACHED" -> supersede(TestCluster.PREVIOUS_ENDED);
             case "COMPLETED", "FAILED", "TIMED_OUT" -> word(WorkerEventKind.valueOf(state));
             case "CANCELLED" -> {
                 cancel();
@@ -178,7 +178,7 @@ final class InvocationScene implements TableTests.Scene {
             }
             case "LOST" -> {
                 loseWorker();
-                cell.pass(3_500 * TestCell.MS);
+                cell.pass(3_500 * TestCluster.MS);
             }
             default -> throw new AssertionError("unknown state " + state);
         }
@@ -198,16 +198,16 @@ final class InvocationScene implements TableTests.Scene {
     @Override
     public List<String> apply(final String what) {
         switch (what) {
-            case "same Invoke again" -> invoke(SEQUENCE, TestCell.MAY_WAIT);
+            case "same Invoke again" -> invoke(SEQUENCE, TestCluster.MAY_WAIT);
             case "next sequence" -> supersede(0);
-            case "next sequence, previousEnded" -> supersede(TestCell.PREVIOUS_ENDED);
+            case "next sequence, previousEnded" -> supersede(TestCluster.PREVIOUS_ENDED);
             case "Cancel" -> cancel();
             case "Release of its token" -> release(token);
             case "Release of another token" -> release(99_999_999L);
             case "ClientResync" -> cell.resync(client.sessionId, client.clientId, 0, SEQUENCE);
-            case "its deadline passes" -> cell.pass(5_200 * TestCell.MS);
-            case "its placement expires" -> cell.pass(2_200 * TestCell.MS);
-            case "its run time is over" -> cell.pass(14_500 * TestCell.MS);
+            case "its deadline passes" -> cell.pass(5_200 * TestCluster.MS);
+            case "its placement expires" -> cell.pass(2_200 * TestCluster.MS);
+            case "its run time is over" -> cell.pass(14_500 * TestCluster.MS);
             case "another sandbox becomes free" -> completeBlocker(1);
             case "word COMPLETED" -> word(WorkerEventKind.COMPLETED);
             case "word FAILED" -> word(WorkerEventKind.FAILED);
@@ -234,7 +234,7 @@ final class InvocationScene implements TableTests.Scene {
             }
             case "its worker is dead" -> {
                 loseWorker();
-                cell.pass(3_500 * TestCell.MS);
+                cell.pass(3_500 * TestCluster.MS);
             }
             case "its worker is back as a new incarnation" -> {
                 loseWorker();
@@ -243,7 +243,7 @@ final class InvocationScene implements TableTests.Scene {
             case "its worker says Goodbye" -> cell.workerGoodbye(worker);
             case "the client grace is over" -> {
                 cell.closeSession(client.sessionId);
-                cell.pass(10_500 * TestCell.MS);
+                cell.pass(10_500 * TestCluster.MS);
                 expiredWithClient = true;
             }
             case "ClientGoodbye" -> {
@@ -268,8 +268,8 @@ final class InvocationScene implements TableTests.Scene {
             case "an operator describes it" -> cell.describeInvocation(invocationId);
             case "its worker is drained" -> cell.drain(worker, 0);
             case "its worker is drained, the drain deadline passes" -> {
-                cell.drain(worker, 400 * TestCell.MS);
-                cell.pass(600 * TestCell.MS);
+                cell.drain(worker, 400 * TestCluster.MS);
+                cell.pass(600 * TestCluster.MS);
             }
             case "the policy changes" ->
                     cell.setPolicy(PlacementPolicy.LEAST_LOADED, KeepAlivePolicy.HISTOGRAM);
@@ -306,12 +306,12 @@ final class InvocationScene implements TableTests.Scene {
     }
 
     private void switchOff() {
-        cell.createFunction(FUNCTION, 128, 10 * TestCell.SECOND, 600 * TestCell.SECOND, 0, 0);
+        cell.createFunction(FUNCTION, 128, 10 * TestCluster.SECOND, 600 * TestCluster.SECOND, 0, 0);
     }
 
     private void supersede(final int flags) {
         // In DETACHED sequence 2 is there already.
-        invoke(superseded ? 3 : 2, TestCell.MAY_WAIT | flags);
+        invoke(superseded ? 3 : 2, TestCluster.MAY_WAIT | flags);
         superseded = true;
     }
 

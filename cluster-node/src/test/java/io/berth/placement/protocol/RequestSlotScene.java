@@ -3,25 +3,25 @@ package io.berth.placement.protocol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import java.util.List;
 
 /** One request slot of a client, in a cell without workers. */
 final class RequestSlotScene implements TableTests.Scene {
     private static final long SEQUENCE = 5;
-    private static final long FAR = 60 * TestCell.SECOND;
+    private static final long FAR = 60 * TestCluster.SECOND;
     private static final int BAD_SLOT = 4_095;
     private static final long LENGTH = 10;
 
-    private final TestCell cell = new TestCell();
+    private final TestCluster cell = new TestCluster();
     private final long functionId =
-            cell.createFunction("f", 128, 10 * TestCell.SECOND, 60 * TestCell.SECOND);
+            cell.createFunction("f", 128, 10 * TestCluster.SECOND, 60 * TestCluster.SECOND);
     private final TestClient client = cell.client(8_001);
     private final long deadlineNs;
     private long last = SEQUENCE;
 
     RequestSlotScene(final String state, final String event) {
-        deadlineNs = state.equals("ENDED") ? TestCell.SECOND : FAR;
+        deadlineNs = state.equals("ENDED") ? TestCluster.SECOND : FAR;
         switch (state) {
             case "NEVER" -> {
                 // nothing was sent
@@ -29,7 +29,7 @@ final class RequestSlotScene implements TableTests.Scene {
             case "OPEN" -> invoke(SEQUENCE, LENGTH);
             case "ENDED" -> {
                 invoke(SEQUENCE, LENGTH);
-                cell.pass(1_200 * TestCell.MS);
+                cell.pass(1_200 * TestCluster.MS);
             }
             case "TOMBSTONE" -> cancel(0, SEQUENCE);
             default -> throw new AssertionError("unknown state " + state);
@@ -37,7 +37,7 @@ final class RequestSlotScene implements TableTests.Scene {
     }
 
     @Override
-    public TestCell cell() {
+    public TestCluster cell() {
         return cell;
     }
 
@@ -66,7 +66,7 @@ final class RequestSlotScene implements TableTests.Scene {
             case "Invoke equal, other payload length" -> invoke(5, LENGTH + 1);
             case "Invoke below" -> invoke(touchIfFirst(4), LENGTH);
             case "Invoke above, unknown function" ->
-                    invoke(0, touch(6), CellIds.of(0, 7, 99), FAR, LENGTH);
+                    invoke(0, touch(6), ClusterIds.of(0, 7, 99), FAR, LENGTH);
             case "Invoke above, payload too large" ->
                     invoke(0, touch(6), functionId, FAR, 10_000_000);
             case "Invoke above, deadline 0" -> invoke(0, 6, functionId, 0, LENGTH);
@@ -121,7 +121,7 @@ final class RequestSlotScene implements TableTests.Scene {
                 function,
                 deadline,
                 length,
-                TestCell.MAY_WAIT);
+                TestCluster.MAY_WAIT);
     }
 
     private void cancel(final int slot, final long sequence) {

@@ -14,10 +14,10 @@ import java.util.List;
 /** One sandbox with its slot, on a worker with room for one. */
 final class SandboxScene implements TableTests.Scene {
     private static final String FUNCTION = "f";
-    private static final long FAR = 600 * TestCell.SECOND;
+    private static final long FAR = 600 * TestCluster.SECOND;
     private static final long NEVER_ISSUED = 99_999_999L;
 
-    private final TestCell cell = new TestCell();
+    private final TestCluster cell = new TestCluster();
     private final long functionId;
     private final TestWorker worker = cell.worker("w1", 128, 500);
     private final TestClient holder = cell.client(8_001);
@@ -36,7 +36,7 @@ final class SandboxScene implements TableTests.Scene {
 
     SandboxScene(final String state, final String event) {
         this.event = event;
-        keepAliveNs = event.startsWith("keep-alive over") ? TestCell.SECOND : FAR;
+        keepAliveNs = event.startsWith("keep-alive over") ? TestCluster.SECOND : FAR;
         if (event.endsWith("kept by greedy-dual")) {
             cell.setPolicy(PlacementPolicy.HYBRID, KeepAlivePolicy.GREEDY_DUAL);
         }
@@ -46,7 +46,7 @@ final class SandboxScene implements TableTests.Scene {
     }
 
     @Override
-    public TestCell cell() {
+    public TestCluster cell() {
         return cell;
     }
 
@@ -121,7 +121,7 @@ final class SandboxScene implements TableTests.Scene {
             case "STUCK" -> word(WorkerEventKind.STUCK, token);
             case "LOST" -> {
                 loseWorker();
-                cell.pass(3_500 * TestCell.MS);
+                cell.pass(3_500 * TestCluster.MS);
             }
             default -> throw new AssertionError("unknown state " + state);
         }
@@ -158,25 +158,25 @@ final class SandboxScene implements TableTests.Scene {
             case "keep-alive over",
                     "keep-alive over, provisioned",
                     "keep-alive over, kept by greedy-dual" ->
-                    cell.pass(1_700 * TestCell.MS);
+                    cell.pass(1_700 * TestCluster.MS);
             case "keep-alive over, provisioned no longer" -> {
                 function(FunctionSettings.NONE_RESERVED, 0);
-                cell.pass(1_700 * TestCell.MS);
+                cell.pass(1_700 * TestCluster.MS);
             }
-            case "start time limit over" -> cell.pass(10_700 * TestCell.MS);
+            case "start time limit over" -> cell.pass(10_700 * TestCluster.MS);
             case "start time limit over, then word STARTED" -> {
-                cell.pass(10_700 * TestCell.MS);
+                cell.pass(10_700 * TestCluster.MS);
                 word(WorkerEventKind.STARTED, 0);
             }
             case "start time limit over, then word START_FAILED" -> {
-                cell.pass(10_700 * TestCell.MS);
+                cell.pass(10_700 * TestCluster.MS);
                 word(WorkerEventKind.START_FAILED, 0);
             }
             case "function deleted" -> cell.deleteFunction(FUNCTION);
             case "new version of the function" ->
-                    cell.createFunction(FUNCTION, 128, 11 * TestCell.SECOND, FAR);
+                    cell.createFunction(FUNCTION, 128, 11 * TestCluster.SECOND, FAR);
             case "new limits of the function" ->
-                    cell.createFunction(FUNCTION, 128, 10 * TestCell.SECOND, FAR + 1);
+                    cell.createFunction(FUNCTION, 128, 10 * TestCluster.SECOND, FAR + 1);
             case "function switched off" -> function(0, 0);
             case "function switched off, then Invoke of it" -> {
                 function(0, 0);
@@ -187,7 +187,7 @@ final class SandboxScene implements TableTests.Scene {
             case "another function needs its memory",
                     "another function needs its memory, provisioned",
                     "another function needs its memory, kept by greedy-dual" -> {
-                final long hungry = cell.createFunction("g", 128, TestCell.SECOND, FAR);
+                final long hungry = cell.createFunction("g", 128, TestCluster.SECOND, FAR);
                 invoke(second, hungry);
             }
             default -> applyToWorker(what);
@@ -204,9 +204,9 @@ final class SandboxScene implements TableTests.Scene {
             }
             case "worker dead" -> {
                 loseWorker();
-                cell.pass(3_500 * TestCell.MS);
+                cell.pass(3_500 * TestCluster.MS);
             }
-            case "timeout + margin after the death" -> cell.pass(12_700 * TestCell.MS);
+            case "timeout + margin after the death" -> cell.pass(12_700 * TestCluster.MS);
             case "worker back as a new incarnation",
                     "new incarnation, the worker being disconnected" -> {
                 loseWorker();
@@ -235,7 +235,7 @@ final class SandboxScene implements TableTests.Scene {
     private void applyDrain(final String what) {
         final int itself = sandbox.state == SandboxState.STARTING ? 1 : 0;
         stoppingBesides = cell.status().sandboxesStarting() - itself;
-        cell.drain(worker, what.endsWith("the drain deadline passes") ? TestCell.SECOND : 0);
+        cell.drain(worker, what.endsWith("the drain deadline passes") ? TestCluster.SECOND : 0);
         switch (what) {
             case "worker is drained", "worker is drained, provisioned, no room elsewhere" -> {
                 // it is
@@ -245,14 +245,14 @@ final class SandboxScene implements TableTests.Scene {
             case "worker is drained and undrained" -> cell.undrain(worker);
             case "worker is drained, the drain deadline passes",
                     "worker is drained, provisioned, the drain deadline passes" ->
-                    cell.pass(1_200 * TestCell.MS);
+                    cell.pass(1_200 * TestCluster.MS);
             case "worker is drained, provisioned, its replacement starts" -> {
                 final TestWorker elsewhere = cell.worker("w2", 128, 700);
-                cell.pass(200 * TestCell.MS);
+                cell.pass(200 * TestCluster.MS);
                 assertEquals(1, elsewhere.sandboxes.size(), "replacements started");
                 final long replacement = elsewhere.sandboxes.keySet().iterator().next();
                 cell.event(elsewhere, WorkerEventKind.STARTED, replacement, 0, RefuseReason.NONE);
-                cell.pass(200 * TestCell.MS);
+                cell.pass(200 * TestCluster.MS);
                 idleElsewhere = 1;
             }
             default -> throw new AssertionError("unknown event " + what);
@@ -272,7 +272,7 @@ final class SandboxScene implements TableTests.Scene {
 
     private long function(final long reserved, final int provisioned) {
         return cell.createFunction(
-                FUNCTION, 128, 10 * TestCell.SECOND, keepAliveNs, reserved, provisioned);
+                FUNCTION, 128, 10 * TestCluster.SECOND, keepAliveNs, reserved, provisioned);
     }
 
     private void invoke(final TestClient client) {
@@ -289,7 +289,7 @@ final class SandboxScene implements TableTests.Scene {
                 function,
                 FAR,
                 10,
-                TestCell.MAY_WAIT);
+                TestCluster.MAY_WAIT);
     }
 
     private void loseWorker() {

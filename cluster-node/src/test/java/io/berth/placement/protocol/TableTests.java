@@ -29,7 +29,7 @@ final class TableTests {
     /** A thing of the table, brought into a state; made anew for each cell. */
     interface Scene {
         /** Its cell. */
-        TestCell cell();
+        TestCluster cell();
 
         /**
          * Lets the event happen.

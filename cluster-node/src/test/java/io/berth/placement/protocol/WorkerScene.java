@@ -9,8 +9,8 @@ import java.util.Set;
 
 /** One worker with one busy sandbox, or with none of it known. */
 final class WorkerScene implements TableTests.Scene {
-    private static final long FAR = 600 * TestCell.SECOND;
-    private static final long DEADLINE = 500 * TestCell.MS;
+    private static final long FAR = 600 * TestCluster.SECOND;
+    private static final long DEADLINE = 500 * TestCluster.MS;
     private static final int ZONE = 0;
     private static final long FUTURE_TOKEN = 0x7F00_0000_0000_0001L;
     private static final Set<String> CONCERNS =
@@ -26,7 +26,7 @@ final class WorkerScene implements TableTests.Scene {
                     "adminResult",
                     "reportRequest");
 
-    private final TestCell cell = new TestCell();
+    private final TestCluster cell = new TestCluster();
     private final TestClient holder = cell.client(8_001);
     private final TestWorker worker;
     private TestWorker.Sandbox sandbox;
@@ -50,7 +50,7 @@ final class WorkerScene implements TableTests.Scene {
     }
 
     @Override
-    public TestCell cell() {
+    public TestCluster cell() {
         return cell;
     }
 
@@ -60,9 +60,9 @@ final class WorkerScene implements TableTests.Scene {
     }
 
     private void enter(final String state) {
-        final long functionId = cell.createFunction("f", 128, 10 * TestCell.SECOND, FAR);
+        final long functionId = cell.createFunction("f", 128, 10 * TestCluster.SECOND, FAR);
         cell.invoke(
-                holder.sessionId, holder.clientId, 0, 1, functionId, FAR, 10, TestCell.MAY_WAIT);
+                holder.sessionId, holder.clientId, 0, 1, functionId, FAR, 10, TestCluster.MAY_WAIT);
         sandbox = worker.sandboxes.values().iterator().next();
         event(WorkerEventKind.STARTED, 0);
         token = sandbox.runningToken;
@@ -71,8 +71,8 @@ final class WorkerScene implements TableTests.Scene {
                 // there already
             }
             case "DRAINING" -> event(WorkerEventKind.DRAINING, 0);
-            case "DISCONNECTED" -> silence(3_200 * TestCell.MS);
-            case "DEAD" -> silence(6_500 * TestCell.MS);
+            case "DISCONNECTED" -> silence(3_200 * TestCluster.MS);
+            case "DEAD" -> silence(6_500 * TestCluster.MS);
             default -> throw new AssertionError("unknown state " + state);
         }
     }
@@ -143,8 +143,8 @@ final class WorkerScene implements TableTests.Scene {
                     cell.report(worker, worker.lastEventSent + 1, worker.sandboxes.values());
             case "its session is closed" -> cell.closeSession(worker.sessionId);
             case "another session is closed" -> cell.closeSession(cell.newSession());
-            case "3 s without a word" -> silence(3_200 * TestCell.MS);
-            case "timeout + margin later" -> silence(12_700 * TestCell.MS);
+            case "3 s without a word" -> silence(3_200 * TestCluster.MS);
+            case "timeout + margin later" -> silence(12_700 * TestCluster.MS);
             case "Goodbye" -> cell.workerGoodbye(worker);
             case "the cell epoch is raised" -> cell.raiseEpoch();
             case "the cell epoch is raised, then Pulse" -> {
@@ -186,7 +186,7 @@ final class WorkerScene implements TableTests.Scene {
             return;
         }
         switch (what.substring(first.length() + 2)) {
-            case "the drain deadline passes" -> cell.pass(DEADLINE + 200 * TestCell.MS);
+            case "the drain deadline passes" -> cell.pass(DEADLINE + 200 * TestCluster.MS);
             case "it is undrained" -> cell.undrain(worker);
             case "its zone is evacuated and restored" -> evacuateAndRestore();
             case "then Hello, same incarnation, new session" ->

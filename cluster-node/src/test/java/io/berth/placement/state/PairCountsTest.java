@@ -70,7 +70,7 @@ class PairCountsTest {
 
     @Test
     void shouldKeepTheLargestIndicesApart() {
-        final int last = CellIds.MAX_INDICES - 1;
+        final int last = ClusterIds.MAX_INDICES - 1;
         add(last, last);
         add(last, 0);
         add(0, last);

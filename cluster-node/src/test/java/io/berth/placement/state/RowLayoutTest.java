@@ -58,7 +58,7 @@ class RowLayoutTest {
             case 3:
                 return 7;
             case RowLayout.INDEX_BITS:
-                return CellIds.MAX_INDICES - 1;
+                return ClusterIds.MAX_INDICES - 1;
             default:
                 return Integer.MAX_VALUE;
         }

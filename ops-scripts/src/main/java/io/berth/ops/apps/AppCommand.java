@@ -1,7 +1,7 @@
 package io.berth.ops.apps;
 
 import io.berth.deploy.AppCluster;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.cli.ReportingCommand;

@@ -7,7 +7,7 @@ import io.berth.deploy.Release;
 import io.berth.deploy.Step;
 import io.berth.deploy.Transition;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.HostOptions;
 import io.berth.ops.cli.Subcommands;

@@ -10,7 +10,7 @@ import io.berth.deploy.ReleaseFile;
 import io.berth.deploy.Step;
 import io.berth.deploy.Transition;
 import io.berth.errors.UserError;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HostOptions;
 import io.berth.ops.cli.Output;

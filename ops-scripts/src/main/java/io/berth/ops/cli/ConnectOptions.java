@@ -7,7 +7,7 @@ import io.berth.errors.UserError;
 import io.berth.events.EventClient;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.RemoteCluster;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.LocalCluster;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /**
  * Selects the cluster for a command. In order of precedence: {@code --ingress}, {@code --dir},
- * {@code --cell}, BERTH_INGRESS, {@code ./.berth}, the {@link CellsFile}.
+ * {@code --cell}, BERTH_INGRESS, {@code ./.berth}, the {@link ClustersFile}.
  */
 public class ConnectOptions {
     static final String VARIABLE = "BERTH_INGRESS";
@@ -69,7 +69,7 @@ public class ConnectOptions {
     private final Path here;
 
     /** The remote address, resolved once so that the cluster printed is the cluster changed. */
-    private CellAddress address;
+    private ClusterAddress address;
 
     private boolean isTypedOnly;
 
@@ -92,7 +92,7 @@ public class ConnectOptions {
 
     /** Takes the cluster and key from a node's settings, overriding all other sources. */
     public void asNode(final NodeConfiguration node) {
-        address = CellAddress.of(node.ingress(), "--config");
+        address = ClusterAddress.of(node.ingress(), "--config");
         key = node.nodeDir().resolve(NodeAccess.KEY_FILE);
     }
 
@@ -115,20 +115,20 @@ public class ConnectOptions {
         return address == null;
     }
 
-    private Optional<CellAddress> find() {
+    private Optional<ClusterAddress> find() {
         if (ingress != null) {
-            return Optional.of(CellAddress.of(ingress, "--ingress"));
+            return Optional.of(ClusterAddress.of(ingress, "--ingress"));
         }
         if (directory != null || isTypedOnly) {
             return Optional.empty();
         }
         if (cell != null) {
-            return Optional.of(new CellsFile(environment).named(cell.strip()));
+            return Optional.of(new ClustersFile(environment).named(cell.strip()));
         }
         if (!variable().isEmpty()) {
-            return Optional.of(CellAddress.of(variable(), VARIABLE));
+            return Optional.of(ClusterAddress.of(variable(), VARIABLE));
         }
-        return LocalCluster.isIn(here) ? Optional.empty() : new CellsFile(environment).usual();
+        return LocalCluster.isIn(here) ? Optional.empty() : new ClustersFile(environment).usual();
     }
 
     /** Returns the local cluster, running or not, or null if a remote cluster is selected. */

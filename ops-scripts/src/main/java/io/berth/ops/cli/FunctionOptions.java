@@ -2,7 +2,7 @@ package io.berth.ops.cli;
 
 import io.berth.client.AdminException;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import picocli.CommandLine.Option;

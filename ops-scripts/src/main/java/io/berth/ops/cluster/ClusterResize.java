@@ -6,7 +6,7 @@ import io.berth.errors.UserError;
 import io.berth.metrics.HttpAddress;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeStartException;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.ClusterDescription;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;

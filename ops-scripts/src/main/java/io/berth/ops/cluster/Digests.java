@@ -1,7 +1,7 @@
 package io.berth.ops.cluster;
 
 import io.berth.client.DigestMarkInfo;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.NodeView;
 import java.time.Duration;

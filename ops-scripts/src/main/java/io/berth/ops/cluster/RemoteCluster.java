@@ -16,7 +16,7 @@ import io.berth.node.member.RestartMode;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.NodeView;
-import io.berth.placement.view.CellOverview;
+import io.berth.placement.view.ClusterOverview;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -257,7 +257,7 @@ public final class RemoteCluster implements ClusterNodes {
         return all;
     }
 
-    CellOverview overview(final int node) throws IOException {
+    ClusterOverview overview(final int node) throws IOException {
         return nodes.get(node).client().overview();
     }
 }

@@ -2,7 +2,7 @@ package io.berth.ops.cluster;
 
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.NodeView;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.berth.ops.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.cell.InvokeTool;
+import io.berth.ops.admin.InvokeTool;
 import io.berth.text.PlainText;
 import io.berth.wire.ResultAttributes;
 import java.io.IOException;

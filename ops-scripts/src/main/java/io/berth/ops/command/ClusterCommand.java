@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.ReportingCommand;
@@ -76,7 +76,7 @@ public final class ClusterCommand {
                         + "immediately deletes everything before the second-newest snapshot on each node. It deletes nothing unless "
                         + "every node is running and has two snapshots."
             })
-    static final class SnapshotCommand extends NodesCommand implements ChangesCell {
+    static final class SnapshotCommand extends NodesCommand implements ChangesCluster {
         @Option(
                 names = "--timeout",
                 paramLabel = "DURATION",
@@ -117,7 +117,7 @@ public final class ClusterCommand {
                         + "before the next one is stopped. The command does not start while a node is missing, and aborts if a node "
                         + "does not return in time."
             })
-    static final class RollingRestartCommand extends NodesCommand implements ChangesCell {
+    static final class RollingRestartCommand extends NodesCommand implements ChangesCluster {
         @Option(
                 names = "--stop-timeout",
                 paramLabel = "DURATION",
@@ -381,7 +381,7 @@ public final class ClusterCommand {
                 "Use it after the state has regressed through a restore or a power loss. Clients and workers reconnect, "
                         + "open invocations finish as NOT_RUN or UNKNOWN, and all warm sandboxes are lost."
             })
-    static final class RaiseEpochCommand extends CellCommand implements ChangesCell {
+    static final class RaiseEpochCommand extends AdminCommand implements ChangesCluster {
         @Option(
                 names = "--epoch",
                 paramLabel = "N",

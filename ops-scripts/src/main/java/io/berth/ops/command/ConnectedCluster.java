@@ -9,7 +9,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.activity.Activity;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.rollout.RolloutCluster;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.wire.Route;

@@ -1,8 +1,8 @@
 package io.berth.ops.command;
 
 import io.berth.client.WorkerInfo;
-import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cell.DrainWatch;
+import io.berth.ops.admin.AdminSession;
+import io.berth.ops.admin.DrainWatch;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.Output;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.berth.client.CallId;
 import io.berth.client.ExplainedCall;
 import io.berth.client.explain.CallStory;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Names;
 import io.berth.ops.output.TextTable;
 import io.berth.schemas.protocol.InvocationState;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "Explains why a call was rejected, was queued or had a cold start, and why its worker was chosen.",
             "For a function, lists its recent calls and rejections with their reasons. Exits with 1 if the leader does not know the call or function."
         })
-public final class ExplainCommand extends CellCommand {
+public final class ExplainCommand extends AdminCommand {
     @Parameters(
             index = "0",
             paramLabel = "ID|FUNCTION",

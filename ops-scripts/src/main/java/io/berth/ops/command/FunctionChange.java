@@ -9,7 +9,7 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.errors.UserError;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.Output;
 import io.berth.ops.code.EntryPoint;

@@ -4,7 +4,7 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.FunctionSettings;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.FunctionOptions;
 import io.berth.wire.TraceHeader;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = "  berth functions recursion crawler allow")
-final class FunctionRecursionCommand extends CellCommand implements ChangesCell {
+final class FunctionRecursionCommand extends AdminCommand implements ChangesCluster {
     @Mixin private FunctionOptions function;
 
     @Parameters(

@@ -3,7 +3,7 @@ package io.berth.ops.command;
 import io.berth.client.AdminClient;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.output.Choices;

@@ -8,7 +8,7 @@ import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.output.ReportText;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.text.PlainText;

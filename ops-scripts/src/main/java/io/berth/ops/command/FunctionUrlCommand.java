@@ -1,7 +1,7 @@
 package io.berth.ops.command;
 
 import io.berth.aws.FunctionName;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.cli.HostOptions;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             "  curl \"$(berth functions url hello)\"",
             "  berth functions url hello:live --auth iam"
         })
-final class FunctionUrlCommand extends CellCommand implements ChangesCell {
+final class FunctionUrlCommand extends AdminCommand implements ChangesCluster {
     @Mixin private FunctionOptions function;
     @Mixin private HostOptions hosts;
 

@@ -13,8 +13,8 @@ import io.berth.control.activity.Activity;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.AdminSession;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.FunctionOptions;
@@ -82,7 +82,7 @@ public final class FunctionsCommand {
                 "  berth functions create shop/cart --code cart.zip --memory 512 --timeout 10s --env STAGE=prod",
                 "  berth functions create probe --synthetic"
             })
-    static final class CreateCommand extends CellCommand implements ChangesCell {
+    static final class CreateCommand extends AdminCommand implements ChangesCluster {
         @Mixin private FunctionOptions function;
 
         @Option(names = "--code", paramLabel = "PATH", description = CODE)
@@ -146,7 +146,7 @@ public final class FunctionsCommand {
                 "Changes the given settings of a function and keeps all others.",
                 "A change of code, kind, memory, timeout, start-up time or labels creates a new revision, whose sandboxes replace the old ones."
             })
-    static class SetCommand extends CellCommand implements ChangesCell {
+    static class SetCommand extends AdminCommand implements ChangesCluster {
         @Mixin private FunctionOptions function;
 
         @Option(names = "--code", paramLabel = "PATH", description = CODE)
@@ -195,7 +195,7 @@ public final class FunctionsCommand {
     @Command(
             name = "list",
             description = "Lists all functions with their sandboxes and calls in flight.")
-    static final class ListCommand extends CellCommand {
+    static final class ListCommand extends AdminCommand {
         @Option(
                 names = "--tenant",
                 paramLabel = "TENANT",
@@ -266,7 +266,7 @@ public final class FunctionsCommand {
     @Command(
             name = "describe",
             description = "Shows a function's code, limits, state, versions, aliases and URLs.")
-    static final class DescribeCommand extends CellCommand {
+    static final class DescribeCommand extends AdminCommand {
         @Mixin private FunctionOptions function;
 
         @Option(

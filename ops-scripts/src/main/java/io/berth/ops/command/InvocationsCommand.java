@@ -5,8 +5,8 @@ import io.berth.client.InvocationInfo;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.AdminSession;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
 import io.berth.ops.output.TextTable;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 })
 public final class InvocationsCommand {
     /** A command about one open invocation. */
-    abstract static class InvocationCommand extends CellCommand {
+    abstract static class InvocationCommand extends AdminCommand {
         @Parameters(
                 index = "0",
                 paramLabel = "ID",
@@ -81,7 +81,7 @@ public final class InvocationsCommand {
             name = "list",
             description =
                     "Lists open invocations, with the worker of each or the reason why it is queued.")
-    static final class ListCommand extends CellCommand {
+    static final class ListCommand extends AdminCommand {
         @Option(
                 names = "--tenant",
                 paramLabel = "TENANT",
@@ -198,7 +198,7 @@ public final class InvocationsCommand {
                 "A queued invocation is cancelled immediately. For a placed invocation, the command waits for the worker "
                         + "to confirm. The caller receives CANCELLED, or the result if the function finished first."
             })
-    static final class CancelCommand extends InvocationCommand implements ChangesCell {
+    static final class CancelCommand extends InvocationCommand implements ChangesCluster {
         private static final Duration INTERVAL = Duration.ofMillis(50);
 
         @Option(

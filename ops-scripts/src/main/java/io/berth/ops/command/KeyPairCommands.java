@@ -5,7 +5,7 @@ import io.berth.client.transport.KeyFinder;
 import io.berth.errors.UserError;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeStartException;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.local.LocalFrontEnds;
@@ -88,7 +88,7 @@ final class KeyPairCommands {
     }
 
     /** A command that changes the keys of one holder. */
-    abstract static class HolderCommand extends CellCommand implements ChangesCell {
+    abstract static class HolderCommand extends AdminCommand implements ChangesCluster {
         @Parameters(
                 index = "0",
                 paramLabel = "NAME",
@@ -224,7 +224,7 @@ final class KeyPairCommands {
     @Command(
             name = "list",
             description = "Lists the cluster's public keys, and shows whether a key is required.")
-    static final class ListCommand extends CellCommand {
+    static final class ListCommand extends AdminCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final AdminKeys.Listing listing = cell.listKeys();
@@ -258,7 +258,7 @@ final class KeyPairCommands {
                 "The command fails unless the cluster knows an operator's key.",
                 "The front end of a local cluster is restarted if it did not require access keys before."
             })
-    static final class RequireCommand extends CellCommand implements ChangesCell {
+    static final class RequireCommand extends AdminCommand implements ChangesCluster {
         @Option(names = "--undo", description = "Accept sessions without a key again.")
         private boolean undo;
 

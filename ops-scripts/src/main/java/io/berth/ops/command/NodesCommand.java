@@ -17,7 +17,7 @@ abstract class NodesCommand extends ReportingCommand {
 
     @Override
     protected final void execute() {
-        if (this instanceof ChangesCell) {
+        if (this instanceof ChangesCluster) {
             nameCell(connection.name());
         }
         writeJson(handle(connection.nodes()));

@@ -3,8 +3,8 @@ package io.berth.ops.command;
 import io.berth.client.PolicyInfo;
 import io.berth.client.StorageSettings;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.AdminSession;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Subcommands({PolicyCommand.ShowCommand.class, PolicyCommand.SetCommand.class, HelpCommand.class})
 public final class PolicyCommand {
     @Command(name = "show", description = "Shows the current policy and the evacuated zones.")
-    static final class ShowCommand extends CellCommand {
+    static final class ShowCommand extends AdminCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             return show(Reports.of(cell.policy()));
@@ -35,7 +35,7 @@ public final class PolicyCommand {
             name = "set",
             description =
                     "Changes the given settings of the policy on all nodes, and keeps the others.")
-    static final class SetCommand extends CellCommand implements ChangesCell {
+    static final class SetCommand extends AdminCommand implements ChangesCluster {
         @Mixin private PolicyOptions policy;
 
         @Option(

@@ -5,7 +5,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionVersions;
 import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.FunctionOptions;

@@ -2,8 +2,8 @@ package io.berth.ops.command;
 
 import io.berth.client.TenantInfo;
 import io.berth.client.TenantQuotas;
-import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.AdminSession;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.MegabytesConverter;
@@ -30,7 +30,7 @@ public final class TenantsCommand {
     @Command(
             name = "list",
             description = "Lists tenants with their limits, weights and invocations in flight.")
-    static final class ListCommand extends CellCommand {
+    static final class ListCommand extends AdminCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final List<TenantInfo> tenants = cell.listTenants();
@@ -66,7 +66,7 @@ public final class TenantsCommand {
     @Command(
             name = "set",
             description = "Creates a tenant, or changes the given limits and keeps the others.")
-    static final class SetCommand extends CellCommand implements ChangesCell {
+    static final class SetCommand extends AdminCommand implements ChangesCluster {
         @Parameters(index = "0", paramLabel = "TENANT", description = "Name of the tenant.")
         private String name;
 

@@ -8,7 +8,7 @@ import io.berth.control.activity.VersionActivity;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.WritingCommand;
-import io.berth.ops.cluster.CellLook;
+import io.berth.ops.cluster.ClusterSurvey;
 import io.berth.ops.cluster.RemoteCluster;
 import io.berth.ops.output.ProgressLine;
 import io.berth.ops.top.Terminal;
@@ -52,10 +52,10 @@ public final class TopCommand extends WritingCommand {
                 RemoteCluster.connect(connection.handle(), connection.timeout());
         final AnyNode nodes = connection.anyNode();
         final TopScreen screen = new TopScreen(connection.name());
-        screen.add(CellLook.at(cluster));
+        screen.add(ClusterSurvey.at(cluster));
         if (once || out != System.out || !ProgressLine.isTerminal()) {
             Await.until(interval, () -> false);
-            screen.add(CellLook.at(cluster));
+            screen.add(ClusterSurvey.at(cluster));
             screen.show(activity(nodes));
             screen.lines(Integer.MAX_VALUE, Integer.MAX_VALUE).forEach(out::println);
             return;
@@ -64,7 +64,7 @@ public final class TopCommand extends WritingCommand {
         try (Cleanup cleanup = new Cleanup("berth-terminal", terminal::close)) {
             terminal.show(screen);
             while (!Await.until(interval, Duration.ofMillis(100), terminal::isQuit)) {
-                screen.add(CellLook.at(cluster));
+                screen.add(ClusterSurvey.at(cluster));
                 screen.show(activity(nodes));
                 terminal.show(screen);
             }

@@ -9,7 +9,7 @@ import io.berth.catalog.Change;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionVersions;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.FunctionOptions;
 import io.berth.ops.output.TextTable;
@@ -40,7 +40,7 @@ final class VersionCommands {
                 "Publishes a function's current code and settings as an immutable version, which is invoked as NAME:NUMBER.",
                 "If nothing has changed since the newest version, no new version is created."
             })
-    static final class PublishCommand extends CellCommand implements ChangesCell {
+    static final class PublishCommand extends AdminCommand implements ChangesCluster {
         @Mixin private FunctionOptions function;
 
         @Option(
@@ -87,7 +87,7 @@ final class VersionCommands {
     @Command(
             name = "versions",
             description = "Lists the published versions and the aliases of a function.")
-    static final class ListCommand extends CellCommand {
+    static final class ListCommand extends AdminCommand {
         @Mixin private FunctionOptions function;
 
         @Override
@@ -110,7 +110,7 @@ final class VersionCommands {
                 "Creates, changes or shows an alias. Calls to NAME:ALIAS go to one version, or are split between two by weight.",
                 "Running clients follow the change immediately."
             })
-    static final class AliasCommand extends CellCommand implements ChangesCell {
+    static final class AliasCommand extends AdminCommand implements ChangesCluster {
         @Mixin private FunctionOptions function;
 
         @Parameters(
@@ -162,7 +162,7 @@ final class VersionCommands {
                         + " expected start-up and labels, and keeps its other limits.",
                 "Rolls an alias back to the last version that received all its calls."
             })
-    static final class RollbackCommand extends CellCommand implements ChangesCell {
+    static final class RollbackCommand extends AdminCommand implements ChangesCluster {
         @Mixin private FunctionOptions function;
 
         @Parameters(

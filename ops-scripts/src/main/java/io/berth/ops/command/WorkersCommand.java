@@ -1,8 +1,8 @@
 package io.berth.ops.command;
 
-import io.berth.ops.cell.AdminSession;
-import io.berth.ops.cell.Reports;
-import io.berth.ops.cell.WorkerList;
+import io.berth.ops.admin.AdminSession;
+import io.berth.ops.admin.Reports;
+import io.berth.ops.admin.WorkerList;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Names;
 import io.berth.ops.cli.Subcommands;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 })
 public final class WorkersCommand {
     /** A command about one worker. */
-    abstract static class WorkerCommand extends CellCommand implements ChangesCell {
+    abstract static class WorkerCommand extends AdminCommand implements ChangesCluster {
         @Parameters(index = "0", paramLabel = "WORKER", description = "Name of the worker.")
         String worker;
 
@@ -40,7 +40,7 @@ public final class WorkersCommand {
             name = "list",
             description =
                     "Lists the cluster's workers with their state, memory, sandboxes and CPU load.")
-    static final class ListCommand extends CellCommand {
+    static final class ListCommand extends AdminCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             final List<Map<String, Object>> workers = WorkerList.of(cell.listWorkers());

@@ -1,6 +1,6 @@
 package io.berth.ops.command;
 
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 })
 public final class ZonesCommand {
     /** A command about one zone. */
-    abstract static class ZoneCommand extends CellCommand implements ChangesCell {
+    abstract static class ZoneCommand extends AdminCommand implements ChangesCluster {
         @Parameters(index = "0", paramLabel = "ZONE", description = "The zone, 0 to 63.")
         int zone;
 

@@ -1,6 +1,6 @@
 package io.berth.ops.doctor;
 
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.output.Choices;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import io.berth.errors.Failure;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.DurationConverter;

@@ -8,7 +8,7 @@ import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.StoreInfo;
 import io.berth.events.Target;
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.ReportText;
 import io.berth.text.PlainText;

@@ -8,7 +8,7 @@ import io.berth.events.Mapping;
 import io.berth.events.MappingInfo;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;

@@ -7,7 +7,7 @@ import io.berth.events.Page;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
 import io.berth.events.Target;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
 import io.berth.ops.output.TextTable;

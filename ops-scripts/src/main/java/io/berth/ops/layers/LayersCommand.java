@@ -7,7 +7,7 @@ import io.berth.code.BadCode;
 import io.berth.code.Layer;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.ReportingCommand;

@@ -3,7 +3,7 @@ package io.berth.ops.local;
 import io.berth.client.WorkerInfo;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.schemas.protocol.WorkerState;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;

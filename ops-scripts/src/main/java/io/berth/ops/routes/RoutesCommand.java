@@ -4,7 +4,7 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.SiteCatalog;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.HelpCommand;

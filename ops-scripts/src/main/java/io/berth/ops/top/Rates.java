@@ -1,8 +1,8 @@
 package io.berth.ops.top;
 
-import io.berth.placement.view.CellOverview;
-import io.berth.placement.view.CellOverview.FunctionUse;
-import io.berth.placement.view.CellOverview.Latency;
+import io.berth.placement.view.ClusterOverview;
+import io.berth.placement.view.ClusterOverview.FunctionUse;
+import io.berth.placement.view.ClusterOverview.Latency;
 import io.berth.text.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,10 +23,10 @@ final class Rates {
         }
     }
 
-    private final CellOverview before;
-    private final CellOverview now;
+    private final ClusterOverview before;
+    private final ClusterOverview now;
 
-    Rates(final CellOverview before, final CellOverview now) {
+    Rates(final ClusterOverview before, final ClusterOverview now) {
         this.before = before;
         this.now = now;
     }
@@ -40,7 +40,7 @@ final class Rates {
     }
 
     /** Returns the rate per second of each count that has grown. */
-    Map<String, Double> of(final Function<CellOverview, Map<String, Long>> counts) {
+    Map<String, Double> of(final Function<ClusterOverview, Map<String, Long>> counts) {
         final Map<String, Double> rates = new TreeMap<>();
         counts.apply(now)
                 .forEach(
@@ -56,7 +56,7 @@ final class Rates {
     }
 
     /** Returns the bound of the histogram bucket that contains this quantile (0 to 1). */
-    String percentile(final Function<CellOverview, Latency> latency, final double share) {
+    String percentile(final Function<ClusterOverview, Latency> latency, final double share) {
         final long[] counts = new long[Latency.BUCKETS];
         Arrays.setAll(
                 counts, i -> latency.apply(now).counts()[i] - latency.apply(before).counts()[i]);

@@ -4,12 +4,12 @@ import static io.berth.text.PlainText.number;
 
 import io.berth.control.activity.CallStats;
 import io.berth.control.activity.VersionActivity;
-import io.berth.ops.cluster.CellLook;
+import io.berth.ops.cluster.ClusterSurvey;
 import io.berth.ops.output.LoadText;
 import io.berth.ops.output.TextTable;
-import io.berth.placement.view.CellOverview;
-import io.berth.placement.view.CellOverview.TenantUse;
-import io.berth.placement.view.CellOverview.WorkerUse;
+import io.berth.placement.view.ClusterOverview;
+import io.berth.placement.view.ClusterOverview.TenantUse;
+import io.berth.placement.view.ClusterOverview.WorkerUse;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.text.PlainText;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class TopScreen {
     /** The width that the load columns of the worker table add to {@link #NUMBERS_WIDTH}. */
     private static final int LOAD_WIDTH = 12;
 
-    private final Deque<CellLook> looks = new ArrayDeque<>();
+    private final Deque<ClusterSurvey> looks = new ArrayDeque<>();
     private final String cellName;
 
     /** The workers' figures for the last 10 s, by the name that the function table shows. */
@@ -64,7 +64,7 @@ public final class TopScreen {
     }
 
     /** Adds a sample. A new term discards older samples, because each leader counts separately. */
-    public void add(final CellLook look) {
+    public void add(final ClusterSurvey look) {
         looks.removeIf(
                 old ->
                         old.cell() == null
@@ -91,8 +91,8 @@ public final class TopScreen {
 
     /** Renders at most {@code rows} lines, and truncates names to fit {@code columns}. */
     public List<String> lines(final int rows, final int columns) {
-        final CellLook look = looks.getLast();
-        final CellOverview cell = look.cell();
+        final ClusterSurvey look = looks.getLast();
+        final ClusterOverview cell = look.cell();
         final Rates rates = new Rates(looks.getFirst().cell(), cell);
         final List<String> lines = new ArrayList<>();
         lines.add("berth top " + look.time().truncatedTo(ChronoUnit.SECONDS) + "  " + cellName);
@@ -123,7 +123,7 @@ public final class TopScreen {
     }
 
     private static void addProblems(
-            final CellOverview cell, final Rates rates, final List<String> problems) {
+            final ClusterOverview cell, final Rates rates, final List<String> problems) {
         if (cell.workerStates().getOrDefault("active", 0L) == 0) {
             problems.add("no worker accepts calls");
         }
@@ -135,13 +135,13 @@ public final class TopScreen {
                                 + " is FAULTY: see its log for the problem on its host");
             }
         }
-        if (!rates.of(CellOverview::refusals).isEmpty()) {
+        if (!rates.of(ClusterOverview::refusals).isEmpty()) {
             problems.add(
                     "refused/s "
-                            + parts(rates.of(CellOverview::refusals))
+                            + parts(rates.of(ClusterOverview::refusals))
                             + ": 'berth explain FUNCTION'");
         }
-        if (rates.of(CellOverview::ends).containsKey("lost")) {
+        if (rates.of(ClusterOverview::ends).containsKey("lost")) {
             problems.add("calls were lost with their worker");
         }
         if (cell.sandboxStates().getOrDefault("stuck", 0L) > 0) {
@@ -186,16 +186,16 @@ public final class TopScreen {
     }
 
     private static void addSummary(
-            final CellOverview cell, final Rates rates, final List<String> lines) {
-        lines.add("placed/s  " + parts(rates.of(CellOverview::placements)));
-        lines.add("ended/s   " + parts(rates.of(CellOverview::ends)));
+            final ClusterOverview cell, final Rates rates, final List<String> lines) {
+        lines.add("placed/s  " + parts(rates.of(ClusterOverview::placements)));
+        lines.add("ended/s   " + parts(rates.of(ClusterOverview::ends)));
         lines.add(
                 "p50, p99  wait "
-                        + latency(rates, CellOverview::waits)
+                        + latency(rates, ClusterOverview::waits)
                         + "   run "
-                        + latency(rates, CellOverview::runs)
+                        + latency(rates, ClusterOverview::runs)
                         + "   start "
-                        + latency(rates, CellOverview::starts));
+                        + latency(rates, ClusterOverview::starts));
         lines.add(
                 "now       in flight %s, queued %s, clients %s, memory %s of %s MB"
                         .formatted(
@@ -212,8 +212,8 @@ public final class TopScreen {
         addLoad(cell, lines);
     }
 
-    private static void addLoad(final CellOverview cell, final List<String> lines) {
-        final CellOverview.FleetLoad load = cell.load();
+    private static void addLoad(final ClusterOverview cell, final List<String> lines) {
+        final ClusterOverview.FleetLoad load = cell.load();
         if (load.available() > 0) {
             lines.add(
                     "cpu       load %s: demand %s, available %s of %s cores"
@@ -236,7 +236,7 @@ public final class TopScreen {
     }
 
     private static String latency(
-            final Rates rates, final Function<CellOverview, CellOverview.Latency> which) {
+            final Rates rates, final Function<ClusterOverview, ClusterOverview.Latency> which) {
         final String median = rates.percentile(which, 0.5);
         return median.equals("-") ? median : median + ", " + rates.percentile(which, 0.99);
     }
@@ -319,14 +319,14 @@ public final class TopScreen {
         return stats.invocations() == 0 ? "-" : number(figure.applyAsDouble(stats));
     }
 
-    private static String queued(final CellOverview.FunctionUse function) {
+    private static String queued(final ClusterOverview.FunctionUse function) {
         if (function.queuedForCpu() > 0) {
             return function.queued() + " cpu";
         }
         return function.queued() + (function.queuedForStartSlot() > 0 ? " start" : "");
     }
 
-    private static List<String> tenants(final CellOverview cell, final int width) {
+    private static List<String> tenants(final ClusterOverview cell, final int width) {
         return TextTable.of(
                         mostFirst(
                                 cell.tenants(),
@@ -341,7 +341,7 @@ public final class TopScreen {
                 .lines();
     }
 
-    private static List<String> workers(final CellOverview cell, final int width) {
+    private static List<String> workers(final ClusterOverview cell, final int width) {
         final boolean hasLoad = cell.workers().stream().anyMatch(one -> one.cpu().cores() > 0);
         final List<WorkerUse> workers =
                 cell.workers().stream()

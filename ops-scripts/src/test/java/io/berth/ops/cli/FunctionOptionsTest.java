@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

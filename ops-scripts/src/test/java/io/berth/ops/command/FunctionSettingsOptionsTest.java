@@ -9,7 +9,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.Output;
 import io.berth.schemas.protocol.SandboxKind;

@@ -11,7 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.WorkerContact;
 import io.berth.control.WorkerControlClient;
 import io.berth.metrics.HttpServers;
-import io.berth.placement.view.CellDirectory;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
@@ -197,7 +197,7 @@ class WorkerControlTest {
 
     private String address() {
         return new WorkerContact(
-                        new CellDirectory.Worker(
+                        new ClusterDirectory.Worker(
                                 1, "w", "127.0.0.1:" + (address.getPort() - 1), WorkerState.ACTIVE),
                         KEY)
                 .address();

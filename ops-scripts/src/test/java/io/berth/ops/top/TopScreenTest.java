@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.activity.CallStats;
 import io.berth.control.activity.VersionActivity;
-import io.berth.ops.cluster.CellLook;
+import io.berth.ops.cluster.ClusterSurvey;
 import io.berth.ops.local.NodeView;
-import io.berth.placement.view.CellOverview;
-import io.berth.placement.view.CellOverview.FleetLoad;
-import io.berth.placement.view.CellOverview.WorkerUse;
+import io.berth.placement.view.ClusterOverview;
+import io.berth.placement.view.ClusterOverview.FleetLoad;
+import io.berth.placement.view.ClusterOverview.WorkerUse;
 import io.berth.placement.view.CpuFigures;
 import io.berth.schemas.protocol.WorkerState;
 import java.time.Instant;
@@ -32,11 +32,11 @@ class TopScreenTest {
 
     /** So many runs of 2 ms by that second, of each of 40 functions. */
     private void look(final int term, final int second, final long runs) {
-        final long[] counts = new long[CellOverview.Latency.BUCKETS];
+        final long[] counts = new long[ClusterOverview.Latency.BUCKETS];
         counts[4] = runs;
-        final CellOverview.Latency latency = new CellOverview.Latency(counts, 0);
-        final CellOverview cell =
-                new CellOverview(
+        final ClusterOverview.Latency latency = new ClusterOverview.Latency(counts, 0);
+        final ClusterOverview cell =
+                new ClusterOverview(
                         second * 1_000_000_000L,
                         3,
                         5,
@@ -55,7 +55,7 @@ class TopScreenTest {
                         IntStream.range(0, 40)
                                 .mapToObj(
                                         i ->
-                                                new CellOverview.FunctionUse(
+                                                new ClusterOverview.FunctionUse(
                                                         "t",
                                                         i + "\u009b" + "f".repeat(60),
                                                         0,
@@ -71,14 +71,14 @@ class TopScreenTest {
                                                         queuedForCpu,
                                                         0))
                                 .toList(),
-                        List.of(new CellOverview.TenantUse("t", 5, 5, 3)),
+                        List.of(new ClusterOverview.TenantUse("t", 5, 5, 3)),
                         workers,
                         load,
                         List.of());
         final NodeView leader =
                 new NodeView(0, true, NodeView.LEADER, term, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 2, 2);
         screen.add(
-                new CellLook(
+                new ClusterSurvey(
                         Instant.ofEpochSecond(second), List.of(leader), leader, cell, List.of()));
     }
 
@@ -108,7 +108,7 @@ class TopScreenTest {
     @Test
     void shouldGoOnWithoutALeaderAndNeverCompareTwo() {
         screen.add(
-                new CellLook(
+                new ClusterSurvey(
                         Instant.EPOCH,
                         List.of(),
                         null,

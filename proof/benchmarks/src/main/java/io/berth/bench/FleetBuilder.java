@@ -1,7 +1,7 @@
 package io.berth.bench;
 
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 
 /** Builds the fleet that a {@link FleetPlan} describes. */
 final class FleetBuilder {
@@ -36,7 +36,7 @@ final class FleetBuilder {
     }
 
     void begin() {
-        final CellSettings settings = plan.cellSettings();
+        final ClusterSettings settings = plan.cellSettings();
         fleet.log().newTerm(fleet.nowNs(), 1);
         fleet.took("newTerm");
         fleet.log().receive(fleet.nowNs(), new InitialiseCell(Fleet.ADMIN, 1, settings));

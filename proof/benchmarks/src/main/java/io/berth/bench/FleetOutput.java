@@ -13,7 +13,7 @@ import io.berth.placement.message.WorkerMessages.SandboxCommand;
 import io.berth.placement.message.WorkerMessages.StartSandbox;
 import io.berth.placement.message.WorkerMessages.StopSandbox;
 import io.berth.placement.message.WorkerMessages.WorkerWelcome;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.schemas.protocol.RejectReason;
 
 /** Collects the state machine's output for the simulated clients and workers of a {@link Fleet}. */
@@ -97,7 +97,7 @@ final class FleetOutput implements PlacementOutput {
     public void send(final EgressMessage message) {
         consumed += message.sessionId;
         if (message instanceof Placed placed) {
-            final int function = CellIds.index(placed.functionId);
+            final int function = ClusterIds.index(placed.functionId);
             placements.add(workerOf(placed.workerId), placed.sandboxId, placed.token, function);
         } else if (message instanceof SandboxCommand command) {
             onCommand(command);
@@ -108,7 +108,7 @@ final class FleetOutput implements PlacementOutput {
             clientIds[Fleet.peerOf(welcome.sessionId)] = welcome.clientId;
         } else if (message instanceof WorkerWelcome welcome) {
             final int worker = Fleet.peerOf(welcome.sessionId);
-            workerOfIndex[CellIds.index(welcome.workerId)] = worker;
+            workerOfIndex[ClusterIds.index(welcome.workerId)] = worker;
             workerIds[worker] = welcome.workerId;
             registrationEpochs[worker] = welcome.registrationEpoch;
             lastCommands[worker] = welcome.lastCommandIssued;
@@ -128,7 +128,7 @@ final class FleetOutput implements PlacementOutput {
         }
         lastCommands[worker] = command.commandNumber;
         if (command instanceof StartSandbox start) {
-            starts.add(worker, start.sandboxId, 0, CellIds.index(start.functionId));
+            starts.add(worker, start.sandboxId, 0, ClusterIds.index(start.functionId));
         } else if (command instanceof StopSandbox stop) {
             stops.add(worker, stop.sandboxId, 0, 0);
         } else if (command instanceof RevokeToken revoke) {
@@ -137,6 +137,6 @@ final class FleetOutput implements PlacementOutput {
     }
 
     private int workerOf(final long workerId) {
-        return workerOfIndex[CellIds.index(workerId)];
+        return workerOfIndex[ClusterIds.index(workerId)];
     }
 }

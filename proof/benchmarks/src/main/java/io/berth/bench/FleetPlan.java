@@ -1,7 +1,7 @@
 package io.berth.bench;
 
 import io.berth.placement.PlacementCommands;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.SandboxKind;
 
 /**
@@ -68,8 +68,8 @@ public record FleetPlan(
     }
 
     /** Returns the default cluster settings, with tables sized for this fleet. */
-    CellSettings cellSettings() {
-        final CellSettings d = CellSettings.defaults(42, 1, 2);
+    ClusterSettings cellSettings() {
+        final ClusterSettings d = ClusterSettings.defaults(42, 1, 2);
         return d.with(
                 s -> {
                     s.tenantConcurrency = TENANT_CONCURRENCY;

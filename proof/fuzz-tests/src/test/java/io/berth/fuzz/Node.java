@@ -8,7 +8,7 @@ import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.snapshot.SnapshotLoader;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.view.LoadVisitor;
 import io.berth.schemas.protocol.DemandDecoder;
@@ -78,8 +78,8 @@ final class Node {
         return new NodeUnderTest(NO_KEYS, (session, buffer, offset, length) -> {}).output();
     }
 
-    static CellSettings settings() {
-        final CellSettings d = CellSettings.defaults(7, 8, 9);
+    static ClusterSettings settings() {
+        final ClusterSettings d = ClusterSettings.defaults(7, 8, 9);
         return d.with(
                 s -> {
                     s.seed = 7;

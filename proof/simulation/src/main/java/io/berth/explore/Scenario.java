@@ -2,7 +2,7 @@ package io.berth.explore;
 
 import static io.berth.simulation.model.VirtualTime.MS;
 
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -124,8 +124,8 @@ public final class Scenario {
     }
 
     /** Returns cluster settings with small tables and durations proportional to the defaults. */
-    CellSettings cell() {
-        return CellSettings.defaults(11, 22, 33)
+    ClusterSettings cell() {
+        return ClusterSettings.defaults(11, 22, 33)
                 .with(
                         s -> {
                             s.clientGraceNs = 4_000 * MS;

@@ -11,7 +11,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.Tampering;
 import io.berth.simulation.Wire;
 import io.berth.simulation.WorkerSandboxes;
-import io.berth.simulation.check.CellChecker;
+import io.berth.simulation.check.ClusterChecker;
 import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.model.SandboxRun;
 import io.berth.simulation.model.SimulatedCall;
@@ -42,7 +42,7 @@ final class SmallWorld {
     final Scenario scenario;
     final Tampering tampering;
     final Wire wire;
-    final CellChecker checker = new CellChecker(() -> this.nowNs);
+    final ClusterChecker checker = new ClusterChecker(() -> this.nowNs);
     final SmallLog log;
     final ObjectDigest objectDigest = new ObjectDigest();
     private final List<SmallClient> clients = new ArrayList<>();

@@ -4,7 +4,7 @@ import io.berth.client.protocol.CallOutcome;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.simulation.check.BookingChecker;
 import io.berth.simulation.check.CallChecker;
-import io.berth.simulation.check.CellChecker;
+import io.berth.simulation.check.ClusterChecker;
 import io.berth.simulation.check.CommandChecker;
 import io.berth.simulation.check.ConservationChecker;
 import io.berth.simulation.check.DescriptionChecker;
@@ -40,7 +40,7 @@ import org.agrona.DirectBuffer;
 /** Runs all checkers. Observes every entry, state machine output, worker action and outcome. */
 public final class Checker implements EntryObserver {
     private final World world;
-    private final CellChecker cell;
+    private final ClusterChecker cell;
     private final KnownLimits limits;
     private final KnownFleet fleet;
     private final OrderChecker order;
@@ -64,7 +64,7 @@ public final class Checker implements EntryObserver {
 
     public Checker(final World world) {
         this.world = world;
-        cell = new CellChecker(world.time::nowNs);
+        cell = new ClusterChecker(world.time::nowNs);
         limits = cell.limits;
         fleet = cell.fleet;
         order = new OrderChecker(limits);

@@ -36,7 +36,7 @@ import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.HandoverStep;
 import io.berth.simulation.model.Call;
@@ -55,7 +55,7 @@ final class SimulatedOperator extends SimulatedProcess {
     private final World world;
     private long correlationId;
     private boolean initialised;
-    private CellSettings cell;
+    private ClusterSettings cell;
     private long longestLeaseNs;
 
     SimulatedOperator(final World world) {
@@ -69,7 +69,7 @@ final class SimulatedOperator extends SimulatedProcess {
     }
 
     /** Returns the settings with which the cluster is initialised. */
-    CellSettings cell() {
+    ClusterSettings cell() {
         if (cell == null) {
             cell = world.workload.cell();
             if (world.settings.transfers()) {

@@ -2,7 +2,7 @@ package io.berth.explore;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.message.WorkerRequests.WorkerEvents;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -56,7 +56,7 @@ final class PlantedFault {
         };
     }
 
-    private static CellSettings oneMore(final CellSettings s) {
+    private static ClusterSettings oneMore(final ClusterSettings s) {
         return s.with(draft -> draft.tenantConcurrency = s.tenantConcurrency() + 1);
     }
 

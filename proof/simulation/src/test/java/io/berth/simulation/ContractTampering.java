@@ -3,7 +3,7 @@ package io.berth.simulation;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorRequests.RestoreZone;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.simulation.model.Call;
 import java.util.List;
@@ -134,7 +134,7 @@ public final class ContractTampering implements Tampering {
         return ofCommands(
                 "initialiseCell",
                 call -> {
-                    final CellSettings c = call.argument("settings");
+                    final ClusterSettings c = call.argument("settings");
                     return call.with("settings", c.with(s -> s.maxStartsPerWorker = 100));
                 });
     }

@@ -10,7 +10,7 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.WorkerMessages.WorkerWelcome;
 import io.berth.placement.message.WorkerRequests.WorkerHello;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerState;
@@ -58,7 +58,7 @@ public final class HandMadeLog {
     public HandMadeLog(final Function<HandMadeLog, Consumer<Step>> checker) {
         this.checker = checker.apply(this);
         entry(
-                log -> log.receive(0, new InitialiseCell(1, 1, CellSettings.defaults(1, 2, 3))),
+                log -> log.receive(0, new InitialiseCell(1, 1, ClusterSettings.defaults(1, 2, 3))),
                 said -> said.send(new AdminResult(1, 1, 0, 0, RejectReason.NONE)));
         final FunctionSettings settings =
                 new FunctionSettings(

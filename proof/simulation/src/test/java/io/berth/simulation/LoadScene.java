@@ -4,7 +4,7 @@ import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.model.LoadEvent;
@@ -66,7 +66,7 @@ final class LoadScene {
         world.workload =
                 new Workload(world.random("workload")) {
                     @Override
-                    public CellSettings cell() {
+                    public ClusterSettings cell() {
                         return cell(100, 256, 16).with(s -> s.maxInvocations = 512);
                     }
 

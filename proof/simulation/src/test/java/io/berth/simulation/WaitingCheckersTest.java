@@ -14,7 +14,7 @@ import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.SetTenant;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -68,7 +68,7 @@ class WaitingCheckersTest {
     @BeforeEach
     void twoFunctionsOfATenantWithOneSlot() {
         operator(
-                log -> log.receive(0, new InitialiseCell(1, 1, CellSettings.defaults(1, 2, 3))),
+                log -> log.receive(0, new InitialiseCell(1, 1, ClusterSettings.defaults(1, 2, 3))),
                 said -> said.send(new AdminResult(1, 1, 0, 0, RejectReason.NONE)));
         function(FIRST, "f0");
         function(SECOND_FUNCTION, "f3");

@@ -23,7 +23,7 @@ import io.berth.client.PayloadSource;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;

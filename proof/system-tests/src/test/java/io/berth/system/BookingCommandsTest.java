@@ -13,7 +13,7 @@ import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;

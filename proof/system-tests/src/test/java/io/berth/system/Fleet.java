@@ -9,7 +9,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationFuture;
 import io.berth.client.InvokeOptions;
 import io.berth.concurrent.Await;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;

@@ -15,7 +15,7 @@ import io.berth.json.Json;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
-import io.berth.system.lambda.LambdaCell;
+import io.berth.system.lambda.LambdaCluster;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import java.io.ByteArrayOutputStream;
@@ -50,7 +50,7 @@ class FunctionChangesTest {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private LambdaCell cell;
+    private LambdaCluster cell;
     private AdminClient admin;
 
     @ParameterizedTest(name = "released nodes: {0}")
@@ -62,8 +62,8 @@ class FunctionChangesTest {
                         .workers(0)
                         .frontEnds(1)
                         .nodeProperty("berth.cell.max.functions", Integer.toString(TABLE_SIZE));
-        try (LambdaCell started =
-                        new LambdaCell(
+        try (LambdaCluster started =
+                        new LambdaCluster(
                                 isReleased
                                         ? Released.afterFirst().get(0).runNodes(context)
                                         : context);

@@ -1,7 +1,7 @@
 package io.berth.system;
 
 import io.berth.client.FunctionSettings;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.SnapshotTool;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.KeyFiles;

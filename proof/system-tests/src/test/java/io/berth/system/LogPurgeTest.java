@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.FunctionSettings;
 import io.berth.concurrent.Await;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.cluster.LogPurge;
 import io.berth.ops.cluster.SnapshotTool;

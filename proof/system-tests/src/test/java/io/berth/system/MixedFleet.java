@@ -7,7 +7,7 @@ import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.cluster.ServiceCounters;
 import io.berth.code.FunctionRuntime;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.process.ProcessFunctions;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.overload.NeighbourDrills;
 import io.berth.proof.overload.OverloadDrill;

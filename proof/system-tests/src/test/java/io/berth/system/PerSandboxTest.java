@@ -10,7 +10,7 @@ import io.berth.client.InvocationInfo;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.EndReason;
 import io.berth.code.FunctionRuntime;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.drill.WorkerDrills;

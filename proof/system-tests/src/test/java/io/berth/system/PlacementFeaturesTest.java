@@ -18,7 +18,7 @@ import io.berth.client.WorkerInfo;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.SnapshotTool;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalClusterContext;

@@ -11,7 +11,7 @@ import io.berth.client.InvokeClientContext;
 import io.berth.client.protocol.EndReason;
 import io.berth.events.EventClient;
 import io.berth.events.EventState;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.EventRestore;
 import io.berth.ops.local.ClusterStarter;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.InvokeOptions;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalKeys;
 import io.berth.placement.state.FeatureLevel;

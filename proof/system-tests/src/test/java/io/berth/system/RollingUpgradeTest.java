@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.InvocationResult;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.FeatureLevels;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;

@@ -14,7 +14,7 @@ import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.aeron.driver.MediaDriver;
 import io.berth.cluster.TermVersion;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.CounterFile;

@@ -8,7 +8,7 @@ import io.berth.client.InvocationResult;
 import io.berth.client.protocol.EndReason;
 import io.berth.concurrent.Await;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
 import io.berth.schemas.protocol.SandboxKind;

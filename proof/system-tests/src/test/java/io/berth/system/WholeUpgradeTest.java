@@ -15,7 +15,7 @@ import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.system.lambda.LambdaCell;
+import io.berth.system.lambda.LambdaCluster;
 import io.berth.system.lambda.NotingFunction;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WholeUpgradeTest {
     private final Released release = Released.newest();
     @TempDir private Path directory;
-    private LambdaCell harness;
+    private LambdaCluster harness;
     private LocalCluster cluster;
     private StoreMembers store;
     private UpgradeTraffic traffic;
@@ -50,7 +50,7 @@ class WholeUpgradeTest {
     void startTheRelease() throws IOException {
         Installed.program("python3");
         harness =
-                new LambdaCell(
+                new LambdaCluster(
                         release.runAll(new LocalClusterContext())
                                 .nodes(3)
                                 .eventMembers(3)

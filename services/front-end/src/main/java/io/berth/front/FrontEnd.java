@@ -14,7 +14,6 @@ import io.berth.front.access.CertificateDirectory;
 import io.berth.front.access.KeyAuthenticator;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
-import io.berth.front.cell.CellClients;
 import io.berth.front.control.ControlPlane;
 import io.berth.front.events.AsyncInvoke;
 import io.berth.front.events.EventRoutes;
@@ -81,7 +80,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     /** Null if tracing is off. */
     private final SpanSender spans;
 
-    private final CellClients cell;
+    private final ClusterClients cell;
     private final OnDemandClient secondClient;
     private final Catalog catalog;
     private final ControlPlane control;
@@ -104,7 +103,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         : new CertificateDirectory(settings.tlsDirectory(), Clock.systemUTC(), log);
         accessLog = settings.accessLog() == null ? null : openAccessLog();
         final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
-        cell = new CellClients(handle, settings.pipelining(), log);
+        cell = new ClusterClients(handle, settings.pipelining(), log);
         secondClient = new OnDemandClient(cell::connectForCalls);
         catalog =
                 new Catalog(

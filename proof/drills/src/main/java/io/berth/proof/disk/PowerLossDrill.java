@@ -2,7 +2,7 @@ package io.berth.proof.disk;
 
 import io.berth.errors.Failure;
 import io.berth.node.member.NodeOperations;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;

@@ -4,7 +4,7 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.cluster.FailedEntry;
 import io.berth.node.FailedEntryFile;
-import io.berth.ops.cell.InvokeTool;
+import io.berth.ops.admin.InvokeTool;
 import io.berth.ops.cluster.SkipEntryTool;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;

@@ -8,7 +8,7 @@ import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.cluster.SnapshotTool;
 import io.berth.ops.local.ClusterStarter;

@@ -3,7 +3,7 @@ package io.berth.proof.harness;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.client.TenantInfo;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.worker.history.History;
 import io.berth.worker.history.LimitKind;
 import io.berth.worker.history.LimitPhase;

@@ -7,7 +7,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.node.BerthNode;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;

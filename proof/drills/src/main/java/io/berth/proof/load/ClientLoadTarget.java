@@ -13,7 +13,7 @@ import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.InvokeTool;
+import io.berth.ops.admin.InvokeTool;
 import io.berth.worker.history.History;
 import io.berth.worker.history.StreamHash;
 import java.time.Duration;

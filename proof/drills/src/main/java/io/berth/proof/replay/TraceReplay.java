@@ -3,7 +3,7 @@ package io.berth.proof.replay;
 import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.Failure;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.load.ClientLoadTarget;
 import io.berth.proof.load.LoadGenerator;

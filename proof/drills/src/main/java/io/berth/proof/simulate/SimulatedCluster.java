@@ -8,7 +8,7 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.SetBookings;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.proof.trace.Trace;
 import io.berth.proof.trace.TraceFunction;
 import io.berth.schemas.protocol.BookingMode;
@@ -112,8 +112,8 @@ final class SimulatedCluster implements CallTarget {
         return client;
     }
 
-    private CellSettings cellSettings() {
-        return CellSettings.defaults(settings.seed(), 1, 2)
+    private ClusterSettings cellSettings() {
+        return ClusterSettings.defaults(settings.seed(), 1, 2)
                 .with(
                         s -> {
                             s.startTimeoutNs = DAY_NS;

@@ -1,6 +1,6 @@
 package io.berth.proof.snapshot;
 
-import io.berth.ops.cell.Reports;
+import io.berth.ops.admin.Reports;
 import java.util.Map;
 
 /**

@@ -6,7 +6,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.history.HistoryReport;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.LogPurge;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;

@@ -9,7 +9,7 @@ import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
 import io.berth.history.HistoryReport;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.ClusterHistory;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;

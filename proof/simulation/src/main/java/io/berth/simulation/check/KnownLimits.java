@@ -2,7 +2,7 @@ package io.berth.simulation.check;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorPages.FunctionDescription;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.simulation.model.Call;
 import io.berth.simulation.model.CheckFailure;
@@ -93,7 +93,7 @@ public final class KnownLimits {
     private final Map<Long, Function> functions = new HashMap<>();
     private final Map<String, Long> ids = new HashMap<>();
     private final Map<String, Tenant> tenants = new HashMap<>();
-    private CellSettings cell;
+    private ClusterSettings cell;
     private PolicySettings policy;
 
     public void onStep(final Step step) {
@@ -206,7 +206,7 @@ public final class KnownLimits {
     }
 
     /** Returns the cluster settings, or null before the cluster is initialised. */
-    public CellSettings cell() {
+    public ClusterSettings cell() {
         return cell;
     }
 

@@ -23,12 +23,12 @@ final class Admission {
     private static final long BRIEFLY_NS = 50 * MS;
     private static final Set<String> ANSWERS = Set.of("placed", "waiting", "rejected");
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private StateView before;
     private StateView after;
     private Function refusedForRoom;
 
-    Admission(final NaiveCell cell) {
+    Admission(final NaiveCluster cell) {
         this.cell = cell;
     }
 

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 final class Choices {
     private static final int ANY_ZONE = 255;
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final NaiveLoad load;
 
-    Choices(final NaiveCell cell) {
+    Choices(final NaiveCluster cell) {
         this.cell = cell;
         load = cell.load;
     }

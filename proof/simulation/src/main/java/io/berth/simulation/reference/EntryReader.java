@@ -28,13 +28,13 @@ final class EntryReader {
     private static final long LONGEST_LEASE_NS = 30_000_000_000L;
     private static final long RENEW_NS = 250_000_000L;
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final Admission admission;
     private final MoveFollower moves;
     private final Hellos hellos;
     private long leaseRaisedNs;
 
-    EntryReader(final NaiveCell cell, final Admission admission, final MoveFollower moves) {
+    EntryReader(final NaiveCluster cell, final Admission admission, final MoveFollower moves) {
         this.moves = moves;
         this.cell = cell;
         this.admission = admission;

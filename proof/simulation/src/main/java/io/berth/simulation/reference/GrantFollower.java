@@ -10,14 +10,14 @@ import io.berth.simulation.view.HeldSlot;
 
 /** Checks the state machine's grants and applies them to the reference model. */
 final class GrantFollower {
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final NaiveGate gate;
     private final MoveFollower moves;
     private final Choices choices;
     private long newestToken;
     private long placements;
 
-    GrantFollower(final NaiveCell cell, final NaiveGate gate, final MoveFollower moves) {
+    GrantFollower(final NaiveCluster cell, final NaiveGate gate, final MoveFollower moves) {
         this.cell = cell;
         this.gate = gate;
         this.moves = moves;

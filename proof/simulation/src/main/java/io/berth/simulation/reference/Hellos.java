@@ -14,9 +14,9 @@ final class Hellos {
     /** The verdict for a stale duplicate of a Hello, which gets no response. */
     private static final String NOTHING = "nothing";
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
 
-    Hellos(final NaiveCell cell) {
+    Hellos(final NaiveCluster cell) {
         this.cell = cell;
     }
 

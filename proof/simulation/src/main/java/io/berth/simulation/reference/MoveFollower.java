@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Checks rule 58: which bookings end because of load, and which starts may move a function. */
 final class MoveFollower {
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final NaiveLoad load;
     private final NaiveGate gate;
     private final Choices choices;
@@ -29,7 +29,7 @@ final class MoveFollower {
     /** Whether a booking ended in this entry for a reason that the model cannot determine. */
     private boolean isUnsure;
 
-    MoveFollower(final NaiveCell cell, final NaiveGate gate) {
+    MoveFollower(final NaiveCluster cell, final NaiveGate gate) {
         this.cell = cell;
         this.gate = gate;
         load = cell.load;

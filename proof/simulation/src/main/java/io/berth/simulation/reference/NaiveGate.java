@@ -24,14 +24,14 @@ final class NaiveGate {
     private static final String STALLED = "condition 5, the progress";
     private static final String IMPLAUSIBLE = "condition 6, the idle CPUs";
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final NaiveLoad load;
     private final Choices choices;
 
     /** For each function held in this entry without a valid reason so far, the false condition. */
     private final Map<Function, String> objections = new LinkedHashMap<>();
 
-    NaiveGate(final NaiveCell cell) {
+    NaiveGate(final NaiveCluster cell) {
         this.cell = cell;
         load = cell.load;
         choices = new Choices(cell);

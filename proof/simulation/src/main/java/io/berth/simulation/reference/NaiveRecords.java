@@ -1,7 +1,7 @@
 package io.berth.simulation.reference;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
@@ -252,7 +252,7 @@ final class NaiveRecords {
 
         /** Returns the table index. Of simultaneous deadlines the lowest comes first (rule 9). */
         int index() {
-            return (int) (id & (CellIds.MAX_INDICES - 1));
+            return (int) (id & (ClusterIds.MAX_INDICES - 1));
         }
 
         List<Slot> heldSlots() {

@@ -1,7 +1,7 @@
 package io.berth.simulation.reference;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
@@ -40,7 +40,7 @@ abstract class NaiveState {
     private static final long LAST_RUN_UNKNOWN = -1;
 
     /** The cluster settings, or null before the cluster is initialised. */
-    CellSettings settings;
+    ClusterSettings settings;
 
     PolicySettings policy;
     final Map<String, Tenant> tenants = new LinkedHashMap<>();

@@ -36,7 +36,7 @@ final class RecallFollower {
     /** The state machine examines at most this many candidates for a recall. */
     private static final int FEW = 48;
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
 
     /** The calls that were queued after the entry's command, including those placed since. */
     private final Set<Invocation> waited = new HashSet<>();
@@ -47,7 +47,7 @@ final class RecallFollower {
     /** For each queued call or booking, the time since which a recall or revoke has been due. */
     private final Map<Invocation, Long> dueSinceNs = new HashMap<>();
 
-    RecallFollower(final NaiveCell cell) {
+    RecallFollower(final NaiveCluster cell) {
         this.cell = cell;
     }
 

@@ -45,7 +45,7 @@ final class Reconciler {
                     "FAIR_SHARE",
                     "SANDBOX_EXPECTED");
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final RecallFollower recalls;
     private final SharingFollower sharing;
     private final NaiveGate gate;
@@ -62,7 +62,7 @@ final class Reconciler {
 
     private boolean wasAtRest;
 
-    Reconciler(final NaiveCell cell, final NaiveGate gate, final MoveFollower moves) {
+    Reconciler(final NaiveCluster cell, final NaiveGate gate, final MoveFollower moves) {
         this.cell = cell;
         this.gate = gate;
         this.moves = moves;

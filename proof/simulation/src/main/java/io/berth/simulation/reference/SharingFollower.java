@@ -15,14 +15,14 @@ import java.util.function.BooleanSupplier;
  * or because a booking in it is overdue.
  */
 final class SharingFollower {
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
 
     /** The shared sandboxes that the state machine retires in this entry. */
     private final List<Box> retiring = new ArrayList<>();
 
     private final Set<Box> perhapsOverdue = new HashSet<>();
 
-    SharingFollower(final NaiveCell cell) {
+    SharingFollower(final NaiveCluster cell) {
         this.cell = cell;
     }
 

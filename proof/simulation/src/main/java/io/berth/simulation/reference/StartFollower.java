@@ -16,14 +16,14 @@ import java.util.Set;
 
 /** Checks the state machine's sandbox starts and applies them to the reference model. */
 final class StartFollower {
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final NaiveGate gate;
     private final MoveFollower moves;
     private final Choices choices;
     private final Map<Function, Integer> queuedBefore = new HashMap<>();
     private final Set<Function> started = new LinkedHashSet<>();
 
-    StartFollower(final NaiveCell cell, final NaiveGate gate, final MoveFollower moves) {
+    StartFollower(final NaiveCluster cell, final NaiveGate gate, final MoveFollower moves) {
         this.cell = cell;
         this.gate = gate;
         this.moves = moves;

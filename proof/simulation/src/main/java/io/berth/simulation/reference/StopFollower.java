@@ -18,7 +18,7 @@ final class StopFollower {
     /** Allows for the rounding in the state machine's integer arithmetic. */
     private static final double WORTH_TOLERANCE = 1e-3;
 
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final MoveFollower moves;
     private final Map<Function, Long> allocatedBefore = new HashMap<>();
     private final List<Box> expired = new ArrayList<>();
@@ -30,7 +30,7 @@ final class StopFollower {
     /** The workers that had a free core before the grants and starts of the entry. */
     private List<Worker> free;
 
-    StopFollower(final NaiveCell cell, final MoveFollower moves) {
+    StopFollower(final NaiveCluster cell, final MoveFollower moves) {
         this.cell = cell;
         this.moves = moves;
     }

@@ -24,7 +24,7 @@ public final class Twin {
                     "newTermSkipped",
                     "invokeSkipped");
 
-    final NaiveCell cell = new NaiveCell();
+    final NaiveCluster cell = new NaiveCluster();
     private final Admission admission = new Admission(cell);
     private final NaiveGate gate = new NaiveGate(cell);
     private final MoveFollower moves = new MoveFollower(cell, gate);

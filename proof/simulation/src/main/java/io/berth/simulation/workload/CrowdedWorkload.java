@@ -4,7 +4,7 @@ import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.model.SimulationRandom;
@@ -18,7 +18,7 @@ final class CrowdedWorkload extends FullWorkload {
     }
 
     @Override
-    public CellSettings cell() {
+    public ClusterSettings cell() {
         return cell(TENANT_CONCURRENCY, 2_048, (int) random.between(16, 100));
     }
 

@@ -4,7 +4,7 @@ import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.model.SimulationRandom;
@@ -16,7 +16,7 @@ public final class SaturatedWorkload extends FullWorkload {
     }
 
     @Override
-    public CellSettings cell() {
+    public ClusterSettings cell() {
         return cell(64, 256, (int) random.between(1, 8)).with(s -> s.maxInvocations = 512);
     }
 

@@ -4,7 +4,7 @@ import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.model.SimulationRandom;
@@ -26,8 +26,8 @@ final class ScarceWorkload extends Workload {
     }
 
     @Override
-    public CellSettings cell() {
-        final CellSettings c = cell(1_000, 64, 16);
+    public ClusterSettings cell() {
+        final ClusterSettings c = cell(1_000, 64, 16);
         return c.with(s -> s.maxInvocations = 512);
     }
 

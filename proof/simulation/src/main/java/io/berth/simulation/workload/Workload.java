@@ -3,7 +3,7 @@ package io.berth.simulation.workload;
 import static io.berth.simulation.model.VirtualTime.MS;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.model.SimulationRandom;
@@ -33,14 +33,14 @@ public class Workload {
         return false;
     }
 
-    public CellSettings cell() {
+    public ClusterSettings cell() {
         return cell(8, random.perMille(200) ? 6 : 64, (int) random.between(1, 6));
     }
 
-    public final CellSettings cell(
+    public final ClusterSettings cell(
             final int tenantConcurrency, final int maxSandboxes, final int maxStarts) {
-        final CellSettings d =
-                CellSettings.defaults(random.nextLong(), random.nextLong(), random.nextLong());
+        final ClusterSettings d =
+                ClusterSettings.defaults(random.nextLong(), random.nextLong(), random.nextLong());
         return d.with(
                 s -> {
                     s.tenantConcurrency = tenantConcurrency;

@@ -49,9 +49,9 @@ final class OrderMutants {
                             "forgets a function that waits for room",
                             "work conservation",
                             "CapacityQueue",
-                            "cell.add(CellTable.CAPACITY_STAMP, 1); cell.set(CellTable.HOLDERS, "
+                            "cell.add(ClusterTable.CAPACITY_STAMP, 1); cell.set(ClusterTable.HOLDERS, "
                                     + "0); state.tenantQueue.takeBack(CELL);",
-                            "cell.add(CellTable.CAPACITY_STAMP, 1); cell.set(CellTable.HOLDERS, "
+                            "cell.add(ClusterTable.CAPACITY_STAMP, 1); cell.set(ClusterTable.HOLDERS, "
                                     + "0);",
                             "waits although it could be served",
                             random(1, 200)),
@@ -117,7 +117,7 @@ final class OrderMutants {
                             "places in an evacuated zone",
                             "zones",
                             "state/PlacementState",
-                            "return (cell.get(CellTable.EVACUATED_ZONES) >>> workers.get(worker, "
+                            "return (cell.get(ClusterTable.EVACUATED_ZONES) >>> workers.get(worker, "
                                     + "WorkerTable.ZONE) & 1) != 0;",
                             "return false;",
                             "placed on a worker that drains",

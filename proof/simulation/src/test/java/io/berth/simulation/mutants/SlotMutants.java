@@ -25,8 +25,8 @@ final class SlotMutants {
                             "reuses a token",
                             "2",
                             "Invocations",
-                            "cell.set(CellTable.TOKEN_COUNTER, counter);",
-                            "if ((counter & 15) != 0) { cell.set(CellTable.TOKEN_COUNTER, "
+                            "cell.set(ClusterTable.TOKEN_COUNTER, counter);",
+                            "if ((counter & 15) != 0) { cell.set(ClusterTable.TOKEN_COUNTER, "
                                     + "counter); }",
                             "two different placements have the same token",
                             scenario("payloads that race with the expiry of their placements")),
@@ -70,12 +70,12 @@ final class SlotMutants {
                             "PlacementStateMachine",
                             """
                             state.time.firstOfTerm(timestampNs);
-                            state.cell.set(CellTable.LEADERSHIP_TERM_ID, leadershipTermId);
+                            state.cell.set(ClusterTable.LEADERSHIP_TERM_ID, leadershipTermId);
                             core.deadlines.disarm();
                             """,
                             """
                             state.time.advance(timestampNs);
-                            state.cell.set(CellTable.LEADERSHIP_TERM_ID, leadershipTermId);
+                            state.cell.set(ClusterTable.LEADERSHIP_TERM_ID, leadershipTermId);
                             core.deadlines.disarm();
                             """,
                             "cluster time moves",
@@ -84,7 +84,7 @@ final class SlotMutants {
                             "arms no timer after the first",
                             "8",
                             "Deadlines",
-                            "if (timerId == state.cell.get(CellTable.TIMER_ID)) {",
+                            "if (timerId == state.cell.get(ClusterTable.TIMER_ID)) {",
                             "if (timerId == 1) {",
                             "no timer is armed",
                             scenario("a cancel that overtakes its request")),

@@ -65,7 +65,7 @@ final class TenantMutants {
                             "lets a tenant reuse the sandboxes that another gathers",
                             "60",
                             "FairShares",
-                            "state.cell.set(CellTable.TURNS_UNTIL_NS, untilNs);",
+                            "state.cell.set(ClusterTable.TURNS_UNTIL_NS, untilNs);",
                             "",
                             "a large function starves",
                             judged("a function that needs a whole worker")));

@@ -2,7 +2,7 @@ package io.berth.simulation.reference;
 
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.message.IngressMessage;
-import io.berth.placement.state.CellSettings;
+import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementPolicy;
@@ -20,10 +20,10 @@ final class ModelEntry {
     private static final long MS = 1_000_000L;
 
     final Random random;
-    final CellSettings settings;
+    final ClusterSettings settings;
     final PolicySettings policy;
     final Twin twin = new Twin(event -> {});
-    final NaiveCell cell = twin.cell;
+    final NaiveCluster cell = twin.cell;
     long timestampNs = 5_000_000_000_000L;
     long nextSession = 1_000;
     long nextNumber = 10_000;
@@ -37,7 +37,7 @@ final class ModelEntry {
     ModelEntry(final long seed) {
         random = new Random(seed);
         settings =
-                CellSettings.defaults(seed, seed ^ 1, seed ^ 2)
+                ClusterSettings.defaults(seed, seed ^ 1, seed ^ 2)
                         .with(s -> s.maxStartsPerWorker = 1 + (int) (seed % 4));
         policy = policy();
     }

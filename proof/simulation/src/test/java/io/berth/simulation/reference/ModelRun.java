@@ -23,7 +23,7 @@ import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
-import io.berth.placement.state.CellIds;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.reference.NaiveRecords.Client;
@@ -61,7 +61,7 @@ public final class ModelRun {
 
     private final Random random;
     private final ModelEntry entry;
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final WorkerMoves workers;
     private final Map<String, Long> functionIds = new HashMap<>();
     private final Map<String, FunctionSettings> settings = new HashMap<>();
@@ -371,8 +371,8 @@ public final class ModelRun {
         final int skewed = Math.min(random.nextInt(FUNCTIONS), random.nextInt(FUNCTIONS));
         final long functionId =
                 random.nextInt(50) == 0
-                        ? CellIds.of(0, 3, 999)
-                        : functionIds.getOrDefault("f" + skewed, CellIds.of(0, 3, 999));
+                        ? ClusterIds.of(0, 3, 999)
+                        : functionIds.getOrDefault("f" + skewed, ClusterIds.of(0, 3, 999));
         final int flags =
                 (books && random.nextInt(3) > 0 ? InvokeFlags.MAY_BOOK : 0)
                         | (client.id % 2 == 0 && cell.level >= 3 ? InvokeFlags.HOLDS_CALLS : 0)

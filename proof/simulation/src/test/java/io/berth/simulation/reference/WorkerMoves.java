@@ -33,7 +33,7 @@ final class WorkerMoves {
 
     private final Random random;
     private final ModelEntry entry;
-    private final NaiveCell cell;
+    private final NaiveCluster cell;
     private final boolean books;
     private final boolean reports;
     private final String[] labels;

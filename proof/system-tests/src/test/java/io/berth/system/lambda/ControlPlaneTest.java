@@ -82,14 +82,14 @@ class ControlPlaneTest {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final AtomicInteger TURN = new AtomicInteger();
-    private static LambdaCell cell;
+    private static LambdaCluster cell;
 
     private final String function = "f" + TURN.incrementAndGet();
     private volatile String revision = "";
 
     @BeforeAll
     static void start() {
-        cell = new LambdaCell(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
+        cell = new LambdaCluster(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
     }
 
     @AfterAll

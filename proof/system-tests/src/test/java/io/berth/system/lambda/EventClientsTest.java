@@ -59,7 +59,7 @@ class EventClientsTest {
     private static final String ARN = "arn:aws:lambda:us-east-1:000000000000:function:";
 
     @TempDir static Path home;
-    private static LambdaCell cell;
+    private static LambdaCluster cell;
     private static AccessKey key;
     private static String ticket;
     private static LambdaClient sdk;
@@ -73,7 +73,7 @@ class EventClientsTest {
         key = keys.add(TENANT);
         ticket = "Bearer " + key.ticket(Instant.now().plusSeconds(3_600));
         cell =
-                new LambdaCell(
+                new LambdaCluster(
                         new LocalClusterContext()
                                 .nodes(1)
                                 .workers(1)
@@ -83,7 +83,7 @@ class EventClientsTest {
                                         FrontEndSettings.ACCESS_KEYS, keys.file().toString()));
         cell.cluster().awaitEventStore(Harness.LIMIT);
         store = new EventClient(cell.cluster().handle());
-        sdk = cell.own(LambdaCell.pointed(LambdaClient.builder(), cell.url(0), key).build());
+        sdk = cell.own(LambdaCluster.pointed(LambdaClient.builder(), cell.url(0), key).build());
         code = ClientScripts.zipFunctions(home);
         create("source");
     }

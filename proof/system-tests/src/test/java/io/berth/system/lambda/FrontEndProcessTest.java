@@ -27,8 +27,8 @@ class FrontEndProcessTest {
 
     @Test
     void shouldOutliveASilentCellAKillAndTheLossOfItsPort() throws IOException {
-        try (LambdaCell cell =
-                new LambdaCell(
+        try (LambdaCluster cell =
+                new LambdaCluster(
                         new LocalClusterContext()
                                 .nodes(1)
                                 .workers(0)
@@ -58,8 +58,8 @@ class FrontEndProcessTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldAskForAnAccessKeyOnceTheCellRequiresKeys(final boolean hasUnreadKey) {
-        try (LambdaCell cell =
-                new LambdaCell(new LocalClusterContext().nodes(1).workers(0).frontEnds(1))) {
+        try (LambdaCluster cell =
+                new LambdaCluster(new LocalClusterContext().nodes(1).workers(0).frontEnds(1))) {
             final String dir = cell.cluster().directory().toString();
             final String url = cell.url(0);
             if (hasUnreadKey) {
@@ -83,7 +83,7 @@ class FrontEndProcessTest {
         assertTrue(said.code() == 0 && said.out().contains(part), said::toString);
     }
 
-    private static int status(final LambdaCell cell, final String method, final String path) {
+    private static int status(final LambdaCluster cell, final String method, final String path) {
         try {
             final HttpURLConnection call =
                     (HttpURLConnection)

@@ -10,7 +10,7 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.system.Installed;
 import io.berth.wire.Identity;
@@ -38,7 +38,7 @@ class HostsTest {
     private static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();
 
     @TempDir static Path home;
-    private static LambdaCell cell;
+    private static LambdaCluster cell;
     private static AccessKey shopKey;
     private static AccessKey otherKey;
 
@@ -49,7 +49,7 @@ class HostsTest {
         shopKey = keys.add("shop");
         otherKey = keys.add("default");
         cell =
-                new LambdaCell(
+                new LambdaCluster(
                         new LocalClusterContext()
                                 .nodes(1)
                                 .workers(1)

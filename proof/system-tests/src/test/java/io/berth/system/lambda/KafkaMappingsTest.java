@@ -1,6 +1,6 @@
 package io.berth.system.lambda;
 
-import static io.berth.system.lambda.SourceCell.TENANT;
+import static io.berth.system.lambda.SourceCluster.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,7 +50,7 @@ class KafkaMappingsTest {
     @TempDir static Path home;
 
     private static BrokerProcess broker;
-    private static SourceCell cluster;
+    private static SourceCluster cluster;
     private static Admin admin;
     private static KafkaProducer<String, String> producer;
 
@@ -58,7 +58,7 @@ class KafkaMappingsTest {
     static void start() throws Exception {
         broker = BrokerProcess.kafka(home);
         broker.start();
-        cluster = new SourceCell();
+        cluster = new SourceCluster();
         logIn(BrokerProcess.PASSWORD);
         broker.awaitListening();
         final Map<String, Object> settings =
@@ -153,7 +153,7 @@ class KafkaMappingsTest {
         send("partial", 0, 1);
         final JsonNode last = cluster.awaitEvents("partial", 6).get(5);
         assertEquals(
-                SourceCell.parse(
+                SourceCluster.parse(
 """
 {"eventSource":"SelfManagedKafka","bootstrapServers":"%s","records":{"partial-0":[{"topic":"partial","partition":0,"offset":5,
 "timestamp":%s,"timestampType":"CREATE_TIME","key":"a2V5","value":"dmFsdWU=","headers":[{"h":[1,-1]}]}]}}"""

@@ -81,7 +81,7 @@ class LambdaClientsTest {
             """;
 
     @TempDir static Path home;
-    private static LambdaCell cell;
+    private static LambdaCluster cell;
     private static AccessKey key;
     private static LambdaClient sdk;
     private static LambdaAsyncClient async;
@@ -91,7 +91,7 @@ class LambdaClientsTest {
     static void start() throws IOException {
         Installed.program("python3");
         Installed.program("node");
-        cell = new LambdaCell(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
+        cell = new LambdaCluster(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
         final AccessKeys keys = AccessKeys.loadOrMake(home.resolve("access.keys"));
         key = keys.add("default");
         keys.add("other");
@@ -107,7 +107,7 @@ class LambdaClientsTest {
         sdk = signing(key);
         async =
                 cell.own(
-                        LambdaCell.pointed(LambdaAsyncClient.builder(), cell.url(SIGNED), key)
+                        LambdaCluster.pointed(LambdaAsyncClient.builder(), cell.url(SIGNED), key)
                                 .build());
         code = ClientScripts.zipFunctions(home);
         create("echo");
@@ -120,7 +120,8 @@ class LambdaClientsTest {
     }
 
     private static LambdaClient signing(final AccessKey with) {
-        return cell.own(LambdaCell.pointed(LambdaClient.builder(), cell.url(SIGNED), with).build());
+        return cell.own(
+                LambdaCluster.pointed(LambdaClient.builder(), cell.url(SIGNED), with).build());
     }
 
     private static void create(final String name) {

@@ -39,14 +39,14 @@ class LoadBalancingTest {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private static LambdaCell cell;
+    private static LambdaCluster cell;
     private static LambdaClient lambda;
 
     @BeforeAll
     static void startCluster() {
         Installed.program("python3");
         cell =
-                new LambdaCell(
+                new LambdaCluster(
                         new LocalClusterContext()
                                 .nodes(1)
                                 .workers(1)
@@ -259,7 +259,7 @@ class LoadBalancingTest {
                                                     + "/2015-03-31/functions/"
                                                     + function.apply(caller)
                                                     + "/invocations"))
-                            .timeout(LambdaCell.LIMIT)
+                            .timeout(LambdaCluster.LIMIT)
                             .POST(HttpRequest.BodyPublishers.ofString(event))
                             .build();
             CompletableFuture<List<HttpResponse<String>>> done =

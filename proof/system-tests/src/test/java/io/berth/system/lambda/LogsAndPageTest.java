@@ -18,7 +18,7 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
@@ -72,7 +72,7 @@ class LogsAndPageTest {
     private static final int SHOP = 1;
 
     @TempDir static Path home;
-    private static LambdaCell cell;
+    private static LambdaCluster cell;
     private static List<String> tickets;
     private static AccessKey ownKey;
     private static String firstCall;
@@ -92,7 +92,7 @@ class LogsAndPageTest {
         ownKey = keys.add("default");
         tickets = List.of(ownKey.ticket(until), keys.add("shop").ticket(until));
         cell =
-                new LambdaCell(
+                new LambdaCluster(
                         new LocalClusterContext()
                                 .nodes(3)
                                 .workers(2)
@@ -243,7 +243,7 @@ class LogsAndPageTest {
                 Files.writeString(
                         home.resolve("broken.py"), "import marked\ndef handler(e, c): pass\n");
         berth(0, "functions create broken --code", broken.toString());
-        cell.own(LambdaCell.pointed(LambdaClient.builder(), cell.url(0), ownKey).build())
+        cell.own(LambdaCluster.pointed(LambdaClient.builder(), cell.url(0), ownKey).build())
                 .putFunctionEventInvokeConfig(
                         config ->
                                 config.functionName("talk").qualifier("2").maximumRetryAttempts(0));

@@ -58,8 +58,8 @@ class NoisyTenantTest {
         final AccessKeys keys = AccessKeys.loadOrMake(directory.resolve(AccessKeys.FILE_NAME));
         final AccessKey quietKey = keys.add("default");
         final AccessKey noisyKey = keys.add("noisy");
-        try (LambdaCell cell =
-                new LambdaCell(
+        try (LambdaCluster cell =
+                new LambdaCluster(
                         new LocalClusterContext()
                                 .nodes(1)
                                 .workers(1)
@@ -88,7 +88,7 @@ class NoisyTenantTest {
         }
     }
 
-    private static void letFrontEndServeBoth(final LambdaCell cell) {
+    private static void letFrontEndServeBoth(final LambdaCluster cell) {
         final Identity key =
                 Identity.load(
                         FrontEndSettings.load(
@@ -107,9 +107,9 @@ class NoisyTenantTest {
         cell.restartFrontEnds();
     }
 
-    private static LambdaClient client(final LambdaCell cell, final AccessKey key) {
+    private static LambdaClient client(final LambdaCluster cell, final AccessKey key) {
         final LambdaClientBuilder builder =
-                LambdaCell.pointed(LambdaClient.builder(), cell.url(0), key);
+                LambdaCluster.pointed(LambdaClient.builder(), cell.url(0), key);
         builder.overrideConfiguration(
                 builder.overrideConfiguration().toBuilder()
                         .retryStrategy(AwsRetryStrategy.doNotRetry())
@@ -149,7 +149,7 @@ class NoisyTenantTest {
     }
 
     /** Each upload lacks its last byte. Its signature would be checked only after that. */
-    private static void stallUploads(final LambdaCell cell, final AccessKey key)
+    private static void stallUploads(final LambdaCluster cell, final AccessKey key)
             throws IOException {
         final URI url = URI.create(cell.url(0));
         final int length = 1 << 20;
@@ -184,12 +184,12 @@ class NoisyTenantTest {
     }
 
     /** The worker has memory for four sandboxes, and the quiet tenant keeps one of them. */
-    private static boolean isWorkerFull(final LambdaCell cell) {
+    private static boolean isWorkerFull(final LambdaCluster cell) {
         return cell.operator().describeFunction("noisy", "sleep").busy() >= 3;
     }
 
     private static void callDuringBurstAndListing(
-            final LambdaCell cell, final LambdaClient quiet, final LambdaClient noisy)
+            final LambdaCluster cell, final LambdaClient quiet, final LambdaClient noisy)
             throws Exception {
         final ExecutorService threads = Executors.newFixedThreadPool(LISTERS + BURSTERS);
         final AtomicBoolean isNoisy = new AtomicBoolean(true);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.json.Json;
 import io.berth.ops.BerthCommand;
-import io.berth.ops.cell.AdminSession;
+import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
@@ -56,7 +56,7 @@ class RolloutsTest {
     private static final ExecutorService LOAD = Executors.newFixedThreadPool(CALLERS);
 
     @TempDir static Path home;
-    private static LambdaCell cell;
+    private static LambdaCluster cell;
 
     public static final class Sound implements FunctionHandler {
         @Override
@@ -77,7 +77,7 @@ class RolloutsTest {
 
     @BeforeAll
     static void start() {
-        cell = new LambdaCell(new LocalClusterContext().nodes(1).workers(1).frontEnds(1));
+        cell = new LambdaCluster(new LocalClusterContext().nodes(1).workers(1).frontEnds(1));
         int version = 0;
         for (final Class<?> handler : List.of(Sound.class, Flaky.class, Sound.class)) {
             berth(

@@ -70,7 +70,7 @@ class SdkRepeatsTest {
     private final AtomicInteger served = new AtomicInteger();
     private volatile boolean isOver;
     @TempDir private Path directory;
-    private LambdaCell cell;
+    private LambdaCluster cell;
     private Path notes;
 
     @AfterEach
@@ -85,7 +85,7 @@ class SdkRepeatsTest {
         HaProxy.program();
         notes = Files.createFile(directory.resolve("runs"));
         cell =
-                new LambdaCell(
+                new LambdaCluster(
                         new LocalClusterContext().nodes(3).workers(2).frontEnds(2).records(true));
         create("slow", FunctionSettings.NONE_RESERVED);
         create("quick", RESERVED);

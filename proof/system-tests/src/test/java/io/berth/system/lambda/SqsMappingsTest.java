@@ -1,7 +1,7 @@
 package io.berth.system.lambda;
 
-import static io.berth.system.lambda.SourceCell.MAPPINGS;
-import static io.berth.system.lambda.SourceCell.TENANT;
+import static io.berth.system.lambda.SourceCluster.MAPPINGS;
+import static io.berth.system.lambda.SourceCluster.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -48,14 +48,14 @@ class SqsMappingsTest {
     @TempDir static Path home;
 
     private static BrokerProcess broker;
-    private static SourceCell cluster;
+    private static SourceCluster cluster;
     private static SqsClient sqs;
 
     @BeforeAll
     static void start() throws IOException {
         broker = BrokerProcess.sqs(home);
         broker.start();
-        cluster = new SourceCell();
+        cluster = new SourceCluster();
         cluster.berth("brokers add queues --connect-timeout 60s --sqs http://" + broker.address());
         sqs = SqsClients.of(cluster.store.sources().brokers(TENANT).get(0));
         broker.awaitListening();
@@ -276,10 +276,10 @@ class SqsMappingsTest {
                                                         + ' '
                                                         + entry.getValue().stringValue())));
         assertEquals(
-                SourceCell.parse(
+                SourceCluster.parse(
                         "{\"requestId\":\"%s\",\"functionArn\":\"arn:aws:lambda:us-east-1:000000000000:function:dead:$LATEST\",\"condition\":\"RetriesExhausted\",\"approximateInvokeCount\":1}"
                                 .formatted(id)),
-                SourceCell.parse(awaitMessage(records).body()).get("requestContext"));
+                SourceCluster.parse(awaitMessage(records).body()).get("requestContext"));
         cluster.cell.await(
                 "the letter to be listed as sent",
                 () -> cluster.berth("events list @letters").contains("Success"));
@@ -355,7 +355,8 @@ class SqsMappingsTest {
         final String duplicates =
                 "TestSQSEventSourceMapping::test_duplicate_event_source_mappings ";
         final HttpResponse<String> created = cluster.send("POST", MAPPINGS, same);
-        final String path = MAPPINGS + '/' + SourceCell.parse(created.body()).get("UUID").asText();
+        final String path =
+                MAPPINGS + '/' + SourceCluster.parse(created.body()).get("UUID").asText();
         responses.put(batches + "create-event-source-mapping", created);
         responses.put(
                 batches + "invalid-update-event-source-mapping",
@@ -372,7 +373,8 @@ class SqsMappingsTest {
                         "POST",
                         MAPPINGS,
                         mapping("recorded", "recorded.fifo", ",'BatchSize':1,'Enabled':false"));
-        final String fifo = MAPPINGS + '/' + SourceCell.parse(disabled.body()).get("UUID").asText();
+        final String fifo =
+                MAPPINGS + '/' + SourceCluster.parse(disabled.body()).get("UUID").asText();
         responses.put("test_fifo_message_group_parallelism create_esm_disabled", disabled);
         responses.put(
                 "test_fifo_message_group_parallelism update_esm_enabling",
@@ -434,7 +436,7 @@ class SqsMappingsTest {
         final String url = queue("managed");
         cluster.create("managed");
         final String id =
-                SourceCell.parse(
+                SourceCluster.parse(
                                 cluster.berth(
                                         "mappings create managed --queue managed --enabled false --json"))
                         .get("id")

@@ -46,7 +46,7 @@ class TracingTest {
         Installed.program("node");
         assumeTrue(Files.isDirectory(PACKAGES.resolve("@opentelemetry")), "run 'npm ci' first");
         try (TraceViewer viewer = new TraceViewer(home);
-                LambdaCell cell = new LambdaCell(cluster(viewer.url()))) {
+                LambdaCluster cell = new LambdaCluster(cluster(viewer.url()))) {
             final LambdaClient sdk = cell.sdk(cell.url(0));
             deploy(sdk, viewer.url());
             final Matcher told = Pattern.compile("Parent=(\\w+);Sampled=1").matcher(invoke(sdk));
@@ -110,7 +110,7 @@ class TracingTest {
                 .frontEndJvmOption("-Xlog:class+load:file=" + home.resolve("classes-%p"));
     }
 
-    private boolean hasLoadedOpenTelemetry(final LambdaCell cell) {
+    private boolean hasLoadedOpenTelemetry(final LambdaCluster cell) {
         return read(home.resolve("classes-" + cell.frontEnd(0).identity().orElseThrow().pid()))
                 .contains("io.opentelemetry.");
     }

@@ -5,7 +5,7 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
 import io.berth.cluster.EgressSessions;
-import io.berth.cluster.InitialiseCellMessage;
+import io.berth.cluster.InitialSettingsMessage;
 import io.berth.cluster.Outbox;
 import io.berth.schemas.protocol.MarkDigestEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
@@ -96,7 +96,7 @@ public final class SessionFront implements Agent, EgressSessions, HeartReplica.H
     public void begin(final long term) {
         put(term, LogEntry.NEW_TERM, NOTHING, 0, 0);
         final UnsafeBuffer message = new UnsafeBuffer(new byte[OWN_MESSAGE_LENGTH]);
-        final int length = InitialiseCellMessage.encode(message, 0, 0, PatientCell.settings());
+        final int length = InitialSettingsMessage.encode(message, 0, 0, PatientCluster.settings());
         put(NOBODY, LogEntry.MESSAGE, message, 0, length);
     }
 

@@ -1,0 +1,156 @@
+package io.berth.placement.view;
+
+import io.berth.placement.Leases;
+import io.berth.placement.LogEntries;
+import io.berth.placement.PlacementCore;
+import io.berth.placement.ProvisionedConcurrency;
+import io.berth.placement.state.ClusterTable;
+import io.berth.placement.state.FunctionTable;
+import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.TenantTable;
+import io.berth.placement.state.WorkerTable;
+import io.berth.schemas.protocol.WorkerState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Copies worker and function data out of the state for the node. Use only between log entries. */
+public final class ClusterDirectory {
+    private final LogEntries entries;
+    private final PlacementState state;
+    private final Leases leases;
+    private final ProvisionedConcurrency provisioned;
+
+    /** A registered worker. The endpoint has the form {@code host:port}. */
+    public record Worker(long id, String name, String endpoint, WorkerState state) {}
+
+    /**
+     * A worker that accepts new sandboxes.
+     *
+     * @param firstEpoch the registration epoch at which its process first registered.
+     * @param labels one bit for each label.
+     */
+    public record Candidate(long id, long firstEpoch, long labels, int memoryMb, long freeMb) {}
+
+    /**
+     * The memory of a function's or version's provisioned sandboxes that have finished starting.
+     */
+    public record Provisioned(String tenant, String name, long memoryMb) {}
+
+    ClusterDirectory(final PlacementCore core, final LogEntries entries) {
+        this.entries = entries;
+        state = core.state;
+        leases = core.leases;
+        provisioned = core.provisioned;
+    }
+
+    /** Returns all workers, including dead ones that have not been removed yet. */
+    public List<Worker> workers() {
+        final WorkerTable table = state.workers;
+        final List<Worker> workers = new ArrayList<>();
+        for (int worker = 0; worker < table.highWater(); worker++) {
+            if (table.isLive(worker)) {
+                workers.add(
+                        new Worker(
+                                state.workerId(worker),
+                                table.get(worker, WorkerTable.NAME),
+                                table.get(worker, WorkerTable.ENDPOINT),
+                                WorkerState.get((short) table.get(worker, WorkerTable.STATE))));
+            }
+        }
+        return workers;
+    }
+
+    /** Returns the workers that accept new sandboxes. */
+    public List<Candidate> candidates() {
+        final WorkerTable table = state.workers;
+        final List<Candidate> candidates = new ArrayList<>();
+        for (int worker = 0; worker < table.highWater(); worker++) {
+            if (table.isLive(worker) && state.isInUse(worker)) {
+                final int memoryMb = table.get(worker, WorkerTable.MEMORY_MB);
+                candidates.add(
+                        new Candidate(
+                                state.workerId(worker),
+                                table.get(worker, WorkerTable.FIRST_EPOCH),
+                                table.get(worker, WorkerTable.LABELS),
+                                memoryMb,
+                                (long) memoryMb - table.get(worker, WorkerTable.USED_MB)));
+            }
+        }
+        return candidates;
+    }
+
+    /** Returns the functions and versions that have provisioned sandboxes. */
+    public List<Provisioned> provisioned() {
+        final FunctionTable table = state.functions;
+        final List<Provisioned> all = new ArrayList<>();
+        for (int function = 0; function < table.highWater(); function++) {
+            final int sandboxes = table.isLive(function) ? provisioned.available(function) : 0;
+            if (sandboxes > 0) {
+                all.add(
+                        new Provisioned(
+                                state.tenants.get(
+                                        table.get(function, FunctionTable.TENANT),
+                                        TenantTable.NAME),
+                                table.get(function, FunctionTable.NAME),
+                                (long) sandboxes * table.get(function, FunctionTable.MEMORY_MB)));
+            }
+        }
+        return all;
+    }
+
+    /** Returns one page of the process functions that were deployed after this timestamp. */
+    public RecentCode recentCode(final int from, final long deployedAfterNs) {
+        return RecentCode.page(state, from, deployedAfterNs);
+    }
+
+    /** Returns the wall-clock timestamp of the last log entry. */
+    public long timestampNs() {
+        return state.time.timestampNs();
+    }
+
+    /** Returns one page of the stored files that the state references. The first page is at 0. */
+    public CodeRoots codeRoots(final int from) {
+        return CodeRoots.page(state, from, CodeRoots.ROWS);
+    }
+
+    /** Returns one page of a tenant's functions. */
+    public FunctionListing functions(final FunctionListing.Query query) {
+        return FunctionListing.page(state, query);
+    }
+
+    /** Returns how many log entries have been applied, counted as in a status reply. */
+    public long entries() {
+        return entries.count();
+    }
+
+    /** Returns how long a run can outlast contact with its worker: lease plus longest timeout. */
+    public long longestRunNs() {
+        long longestNs = 0;
+        for (int function = 0; function < state.functions.highWater(); function++) {
+            if (state.functions.isLive(function)) {
+                longestNs =
+                        Math.max(
+                                longestNs, state.functions.get(function, FunctionTable.TIMEOUT_NS));
+            }
+        }
+        return longestNs + leases.leaseNs();
+    }
+
+    /** The code quota of a tenant; 0 if it has none, or does not exist. */
+    public int codeQuotaMb(final String tenantName) {
+        final int tenant = state.tenantsByName.getValue(tenantName);
+        return tenant == TenantTable.NONE
+                ? 0
+                : state.tenants.get(tenant, TenantTable.CODE_QUOTA_MB);
+    }
+
+    /** Returns the cluster epoch, which a restore raises. */
+    public int cellEpoch() {
+        return state.cellEpoch();
+    }
+
+    /** Returns the registration epoch of the most recently registered worker. */
+    public long registrationEpoch() {
+        return state.cell.get(ClusterTable.REGISTRATION_EPOCH);
+    }
+}

@@ -1,0 +1,2 @@
+/** Sends the commands' requests to a cluster and turns the responses into reports. */
+package io.berth.ops.admin;

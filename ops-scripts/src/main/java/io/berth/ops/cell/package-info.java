@@ -1,2 +1,0 @@
-/** Sends the commands' requests to a cluster and turns the responses into reports. */
-package io.berth.ops.cell;

@@ -1,4 +1,0 @@
-package io.berth.ops.command;
-
-/** Marks a command that changes a cluster, and therefore first prints which cluster. */
-interface ChangesCell {}

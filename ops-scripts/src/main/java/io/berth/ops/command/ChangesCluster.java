@@ -1,0 +1,4 @@
+package io.berth.ops.command;
+
+/** Marks a command that changes a cluster, and therefore first prints which cluster. */
+interface ChangesCluster {}

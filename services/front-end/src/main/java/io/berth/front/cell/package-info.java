@@ -1,2 +1,0 @@
-/** The cluster clients that the routes share, and the parsing of Lambda function names. */
-package io.berth.front.cell;
