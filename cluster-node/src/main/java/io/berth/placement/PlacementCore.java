@@ -56,7 +56,7 @@ public final class PlacementCore {
     public final Rebalancer rebalancer = new Rebalancer(this);
     public final HandoverRules handovers = new HandoverRules(this);
     final FairShares shares = new FairShares(this);
-    final TenantQuotas quotas = new TenantQuotas(this);
+    final MemoryQuotas quotas = new MemoryQuotas(this);
     public PlacementObserver observer = PlacementObserver.NONE;
 
     PlacementCore(

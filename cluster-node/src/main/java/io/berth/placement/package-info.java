@@ -13,7 +13,7 @@
  *       {@code StepBudget}, {@code DigestWalk}.
  *   <li>Clients and calls: {@code ClientSessions}, {@code HelloValidator}, {@code RequestHandler},
  *       {@code ResponseCache}, {@code Invocations}.
- *   <li>Limits: {@code ConcurrencyLimits}, {@code TenantQuotas}, {@code ScaleUpBudget}.
+ *   <li>Limits: {@code ConcurrencyLimits}, {@code MemoryQuotas}, {@code ScaleUpBudget}.
  *   <li>Queues and fairness: {@code QueueScheduler}, {@code CapacityQueue}, {@code
  *       DeficitRoundRobin}, {@code FairShares}, {@code WaitReason}, {@code WorkConservation}.
  *   <li>Bookings: {@code Bookings}, {@code Recalls}, {@code Leases}.

@@ -23,7 +23,7 @@ import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.control.ControlPlane;
-import io.berth.front.events.EventRoutes;
+import io.berth.front.events.EventApi;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Routes;
@@ -96,7 +96,7 @@ final class MemoryCluster implements AutoCloseable {
         node.start();
         catalog = session().catalog(warning -> {});
         final Routes routes = new Routes();
-        final EventRoutes ofEvents = new EventRoutes(catalog.events.store, catalog::has);
+        final EventApi ofEvents = new EventApi(catalog.events.store, catalog::has);
         new ControlPlane(catalog, line -> {}).addTo(routes, ofEvents, Hosts.LOCAL);
         ofEvents.addTo(routes);
         frontEnd =

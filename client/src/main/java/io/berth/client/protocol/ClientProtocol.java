@@ -43,7 +43,7 @@ public final class ClientProtocol {
     private final BookedRuns booked;
     private final CallCompleter completer;
     private final ResponseHandler responses;
-    private final WorkerMessages workers;
+    private final WorkerInbox workers;
     private final CallQueue queue;
     private final Backlogs backlogs;
     private final NameResolver names;
@@ -77,7 +77,7 @@ public final class ClientProtocol {
         booked = new BookedRuns(core, sender);
         names = new NameResolver(core, completer, booked);
         responses = new ResponseHandler(core, sender, completer, acks, booked, names);
-        workers = new WorkerMessages(core, responses);
+        workers = new WorkerInbox(core, responses);
         heldCalls = new HeldCallsReport(core);
 
         backlogs = new Backlogs(core, completer, booked);

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** A v1 or v2 cgroup that holds the worker, all its guests, or a single guest. */
-abstract class Cgroup implements Limits {
+abstract class Cgroup implements GuestLimits {
     static final String PROCESSES = "cgroup.procs";
 
     /** Gives processes that keep forking about five seconds to be caught. */
@@ -31,7 +31,7 @@ abstract class Cgroup implements Limits {
     abstract boolean sharesProcessor();
 
     /** Creates the child cgroup for all guests, with a lower CPU weight than the worker. */
-    abstract Limits.Factory createForGuests(String name, long maxTasks) throws IOException;
+    abstract GuestLimits.Factory createForGuests(String name, long maxTasks) throws IOException;
 
     /**
      * Creates the cgroup's directories, and removes them again on failure.

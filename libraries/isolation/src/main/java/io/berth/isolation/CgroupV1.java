@@ -54,7 +54,7 @@ final class CgroupV1 extends Cgroup {
     }
 
     @Override
-    Limits.Factory createForGuests(final String name, final long maxTasks) throws IOException {
+    GuestLimits.Factory createForGuests(final String name, final long maxTasks) throws IOException {
         final CgroupV1 guests = child(name, maxTasks);
         if (!sharesProcessor()) {
             return guest -> guests.child(guest, MAX_TASKS);

@@ -53,7 +53,7 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
     }
 
     @Override
-    Limits.Factory createForGuests(final String name, final long maxTasks) throws IOException {
+    GuestLimits.Factory createForGuests(final String name, final long maxTasks) throws IOException {
         // Only the host's root cgroup lacks this file, and only it may keep its processes.
         if (Files.exists(directory.resolve("cgroup.type"))) {
             vacate();

@@ -29,7 +29,7 @@ final class EntryScript {
 
     /** Sets the process limit, whose option is -u in bash and -p in dash. */
     private static final String TASKS =
-            "ulimit -u %1$s || ulimit -p %1$s".formatted(Limits.MAX_TASKS);
+            "ulimit -u %1$s || ulimit -p %1$s".formatted(GuestLimits.MAX_TASKS);
 
     private static final String LIMITS =
             """

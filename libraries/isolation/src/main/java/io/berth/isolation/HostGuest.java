@@ -46,7 +46,7 @@ final class HostGuest implements Guest {
     private final CompletableFuture<GuestEnd> end = new CompletableFuture<>();
     private final AtomicLong peak = new AtomicLong();
     private final String affinity = ProcFiles.affinity(ProcFiles.PROC);
-    private Limits limits;
+    private GuestLimits limits;
     private Network.Port port;
     private OutputPipe pipe;
     private Process process;

@@ -36,7 +36,7 @@ final class HostLauncher implements Launcher {
                     new DefaultThreadFactory("berth-runtime-api", true),
                     Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     private Workspace workspace;
-    private Limits.Factory limits = name -> new WatchedLimits();
+    private GuestLimits.Factory limits = name -> new WatchedLimits();
     private boolean areGuestsNiced = true;
     private Network network;
     private TmpDisks tmp;
@@ -55,7 +55,7 @@ final class HostLauncher implements Launcher {
             Confinement confinement,
             Network network,
             TmpDisks tmp,
-            Limits.Factory limits,
+            GuestLimits.Factory limits,
             Workspace workspace,
             CpuLedger ledger,
             ServiceEndpoints endpoints,

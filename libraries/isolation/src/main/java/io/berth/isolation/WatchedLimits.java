@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Limits on a host without cgroups: a lower priority, and memory usage polled from /proc. */
-final class WatchedLimits implements Limits {
+final class WatchedLimits implements GuestLimits {
     private static final long INTERVAL_MS = 200;
     private static final int INTERVALS_WHILE_IDLE = 10;
 

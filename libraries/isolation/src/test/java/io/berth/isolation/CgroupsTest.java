@@ -46,7 +46,7 @@ class CgroupsTest {
         put("proc/sys/kernel/pid_max", "32768");
         put(UNIT + "pids.max", "5000");
         final Cgroup own = host.find();
-        final Limits guest = own.createForGuests("all", host.maxTasks(own)).create("1");
+        final GuestLimits guest = own.createForGuests("all", host.maxTasks(own)).create("1");
         guest.assign(FairGroupsTest.spec("a", "f", 256), 77);
         for (final String optional :
                 List.of("memory.swap.max", "memory.oom.group", "cgroup.freeze")) {
@@ -77,7 +77,7 @@ class CgroupsTest {
 
     @Test
     void shouldReadWhatTheKernelCounts() throws IOException {
-        final Limits guest = host.find().createForGuests("all", 10).create("1");
+        final GuestLimits guest = host.find().createForGuests("all", 10).create("1");
         put(GUEST + "memory.events", "max 7\noom 1\noom_kill 0");
         put(GUEST + "memory.current", "5");
         assertFalse(guest.ranOutOfMemory());
@@ -92,9 +92,9 @@ class CgroupsTest {
 
     @Test
     void shouldMoveAPreparedGuestToTheGroupThatItsFunctionHasAlready() throws IOException {
-        final Limits.Factory guests = host.find().createForGuests("all", 10);
+        final GuestLimits.Factory guests = host.find().createForGuests("all", 10);
         guests.create("1").assign(FairGroupsTest.spec("a", "f", 256), 77);
-        final Limits second = guests.create("2");
+        final GuestLimits second = guests.create("2");
         second.assign(FairGroupsTest.spec("a", "f", 256), 78);
         second.limitMemory(256 << 20);
         assertEquals(
@@ -107,9 +107,9 @@ class CgroupsTest {
     @Test
     void shouldLowerTheLimitOfAMovedSpareByTheMemoryThatStaysBehind() throws Exception {
         final GuestSpec spec = FairGroupsTest.spec("a", "f", 256);
-        final Limits.Factory guests = host.find().createForGuests("all", 10);
+        final GuestLimits.Factory guests = host.find().createForGuests("all", 10);
         guests.create("1").assign(spec, 77);
-        final Limits spare = guests.create("2");
+        final GuestLimits spare = guests.create("2");
         spare.reserve(spec);
         final String left = UNIT + "all/tenant-1/function-3/2/";
         final String joined = UNIT + "all/tenant-1/function-2/2/";
@@ -235,7 +235,7 @@ class CgroupsTest {
                 "proc/self/cgroup",
                 "3:memory:/docker/a\n2:pids:/docker/a\n1:cpu,cpuacct:/docker/a\n0::/");
 
-        final Limits guest = host.find().createForGuests("all", 10).create("1");
+        final GuestLimits guest = host.find().createForGuests("all", 10).create("1");
         final String script =
                 guest.joinScript() + guest.assign(FairGroupsTest.spec("a", "f", 256), 77);
         guest.limitMemory(256 << 20);
@@ -252,7 +252,7 @@ class CgroupsTest {
         assertCounts(guest, function + "1/tasks");
     }
 
-    private void assertCounts(final Limits guest, final String threadIds) throws IOException {
+    private void assertCounts(final GuestLimits guest, final String threadIds) throws IOException {
         put(threadIds, "41\n42");
         put("proc/41/schedstat", "6000 900 1");
         put("proc/42/schedstat", "2000 100 1");

@@ -13,8 +13,8 @@ import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalEventStore;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.LocalSettings;
 import io.berth.ops.local.NodeFiles;
-import io.berth.ops.local.ProcessSettings;
 import io.berth.ops.local.PropertiesFile;
 import io.berth.ops.local.ResizeFiles;
 import io.berth.storage.DurableFiles;
@@ -240,7 +240,7 @@ public final class ClusterResize {
         copySettings(resized.eventMembers(), membersBefore, LocalEventStore.FILE);
         final LocalClusterContext context = context();
         context.takeUp(plan);
-        new ProcessSettings(resized, plan, context).write();
+        new LocalSettings(resized, plan, context).write();
         for (final LocalProcess node : resized.nodes()) {
             DurableFiles.sync(node.directory().resolve(SETTINGS));
             DurableFiles.sync(node.directory());

@@ -82,7 +82,7 @@ final class CpuChecks {
     private static Finding isolated(final Host host, final Wanted wanted) {
         final List<Integer> isolated = Host.processors(host.text(CPUS + "isolated").orElse(""));
         final boolean partition =
-                host.text("/sys/fs/cgroup" + Cgroup.of(host).path() + "/cpuset.cpus.partition")
+                host.text("/sys/fs/cgroup" + OwnCgroup.of(host).path() + "/cpuset.cpus.partition")
                         .map(text -> text.startsWith("isolated"))
                         .orElse(false);
         final int wantedCores = wanted.profile().spinningThreads();
@@ -118,7 +118,7 @@ final class CpuChecks {
     }
 
     private static Finding quota(final Host host, final Wanted wanted) {
-        final Cgroup cgroup = Cgroup.of(host);
+        final OwnCgroup cgroup = OwnCgroup.of(host);
         final double processors = cgroup.cpuQuota();
         final long throttled = cgroup.throttledPeriods();
         final String found =

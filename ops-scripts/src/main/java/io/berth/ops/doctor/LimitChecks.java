@@ -35,7 +35,7 @@ final class LimitChecks {
 
     private static Finding threads(final Host host, final Wanted wanted) {
         final long soft = limit(host, "Max processes");
-        final OptionalLong group = Cgroup.of(host).taskLimit();
+        final OptionalLong group = OwnCgroup.of(host).taskLimit();
         final long least = Math.min(soft, group.orElse(Long.MAX_VALUE));
         final String found = least == Long.MAX_VALUE ? "unlimited" : String.valueOf(least);
         return least >= THREADS_OF_A_NODE

@@ -34,7 +34,7 @@ final class MemoryChecks {
 
     private static Finding memory(final Host host, final Wanted wanted) {
         final long available = host.kibibytes("/proc/meminfo", "MemAvailable").orElse(-1);
-        final OptionalLong limit = Cgroup.of(host).memoryLimit();
+        final OptionalLong limit = OwnCgroup.of(host).memoryLimit();
         final long usable =
                 available < 0
                         ? limit.orElse(Long.MAX_VALUE)

@@ -129,7 +129,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
             cluster.events().checkLayout();
             cluster.frontEnds.layOut();
             KeyFiles.make(directory.resolve("keys"), names("worker-", context.workers()));
-            new ProcessSettings(cluster, description, context).write();
+            new LocalSettings(cluster, description, context).write();
             description.write(directory);
             return ClusterPrivacy.protect(cluster);
         } catch (final IOException ex) {
@@ -143,11 +143,11 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         final Path directory = context.directory();
         final ClusterDescription stored = ClusterDescription.read(directory);
         final ClusterDescription description =
-                ProcessSettings.isCopy(directory)
+                LocalSettings.isCopy(directory)
                         ? ClusterDescription.plan(context, newId(), sharedMemory())
                         : stored.with(context);
         final LocalCluster cluster = new LocalCluster(directory, description, context, false);
-        final ProcessSettings settings = new ProcessSettings(cluster, description, context);
+        final LocalSettings settings = new LocalSettings(cluster, description, context);
         final long running = cluster.processes().filter(LocalProcess::isRunning).count();
         if (running > 0 && running == cluster.processes().count()) {
             throw new UserError(
@@ -196,7 +196,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                 new LocalCluster(
                         path,
                         // A copy needs a new ID: the original may use the Aeron directories.
-                        ProcessSettings.isCopy(path) ? description.withId(newId()) : description,
+                        LocalSettings.isCopy(path) ? description.withId(newId()) : description,
                         new LocalClusterContext()
                                 .stays()
                                 .nodes(description.nodePorts().size())

@@ -165,7 +165,7 @@ public final class LocalClusterContext {
     /** Sets the nodes' threading profile: dev (default) or low-latency. */
     public LocalClusterContext profile(final String name) {
         profile = name;
-        given.add(ProcessSettings.PROFILE);
+        given.add(LocalSettings.PROFILE);
         return this;
     }
 
@@ -176,7 +176,7 @@ public final class LocalClusterContext {
     /** Sets the nodes' fail-over timings: default or fast. */
     public LocalClusterContext failoverProfile(final String name) {
         failoverProfile = name;
-        given.add(ProcessSettings.FAILOVER_PROFILE);
+        given.add(LocalSettings.FAILOVER_PROFILE);
         return this;
     }
 
@@ -189,7 +189,7 @@ public final class LocalClusterContext {
      */
     public LocalClusterContext workerMemoryMb(final int mb) {
         workerMemoryMb = mb;
-        given.add(ProcessSettings.WORKER_MEMORY);
+        given.add(LocalSettings.WORKER_MEMORY);
         return this;
     }
 
@@ -204,7 +204,7 @@ public final class LocalClusterContext {
 
     public LocalClusterContext workerMaxSandboxes(final int count) {
         workerMaxSandboxes = count;
-        given.add(ProcessSettings.WORKER_SANDBOXES);
+        given.add(LocalSettings.WORKER_SANDBOXES);
         return this;
     }
 
@@ -391,12 +391,12 @@ public final class LocalClusterContext {
                         .formatted(directory, storedMembers));
         nodes = storedNodes;
         workers = storedWorkers;
-        profile = given.contains(ProcessSettings.PROFILE) ? profile : stored.profile();
+        profile = given.contains(LocalSettings.PROFILE) ? profile : stored.profile();
         failoverProfile =
-                given.contains(ProcessSettings.FAILOVER_PROFILE)
+                given.contains(LocalSettings.FAILOVER_PROFILE)
                         ? failoverProfile
                         : stored.failoverProfile();
-        records |= ProcessSettings.records(directory);
+        records |= LocalSettings.records(directory);
     }
 
     /** Creates the directory, after throwing {@link UserError} for the first invalid value. */

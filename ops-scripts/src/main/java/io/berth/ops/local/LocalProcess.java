@@ -209,6 +209,6 @@ public final class LocalProcess {
 
     /** Returns the metrics address as {@code host:port}, or null if there is none. */
     public String httpAddress() {
-        return ProcessSettings.httpAddress(directory());
+        return LocalSettings.httpAddress(directory());
     }
 }

@@ -16,7 +16,7 @@ import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.control.ControlPlane;
 import io.berth.front.events.AsyncInvoke;
-import io.berth.front.events.EventRoutes;
+import io.berth.front.events.EventApi;
 import io.berth.front.gateway.Gateway;
 import io.berth.front.host.Cookies;
 import io.berth.front.host.HostRoutes;
@@ -186,7 +186,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final Routes routes = new Routes();
         final Streams streams = new Streams(invoker, settings.limits().bodyBytes());
         final EventClient events = catalog.events.store;
-        final EventRoutes ofEvents = new EventRoutes(events, catalog::has);
+        final EventApi ofEvents = new EventApi(events, catalog::has);
         final Tracer tracer =
                 spans == null ? Tracer.OFF : new Tracer(settings.tracing(), spans::add);
         new InvokeRoutes(invoker, streams, settings.calls(), catalog::has, tracer)

@@ -190,15 +190,15 @@ final class Apis {
         closeIfPrivate(api, resource.get("EndpointConfiguration"));
         api.closeIf(resource.get("Policy"), "a resource policy");
         api.closeLike(
-                Authorizers.closedIf(
-                        resource.get("DisableExecuteApiEndpoint"), Authorizers.DOMAIN_ONLY));
+                AuthReader.closedIf(
+                        resource.get("DisableExecuteApiEndpoint"), AuthReader.DOMAIN_ONLY));
         if (resource.isSam()) {
             new SamApi(stack, api).read(events.getOrDefault(resource, List.of()));
         } else {
             readGatewayApi(api, resource.properties());
         }
         api.stage(); // Uses the name now, so that it does not count as unknown.
-        api.closeLike(Authorizers.closedIfUnknown(resource.properties(), resource.entry()));
+        api.closeLike(AuthReader.closedIfUnknown(resource.properties(), resource.entry()));
     }
 
     /** The IDs of a private API's endpoints are not asked for, but an unknown type is. */
@@ -209,7 +209,7 @@ final class Apis {
             api.closeIf(endpoint, "a private endpoint");
         } else if (!value.isKnown()) {
             endpoint.use();
-            api.closeLike(Authorizers.UNDECIDED);
+            api.closeLike(AuthReader.UNDECIDED);
         }
     }
 

@@ -209,21 +209,20 @@ final class GatewayParts {
             final Api.Backend backend) {
         Authorizer authorizer = authorizerOf(route, api);
         authorizer =
-                Authorizers.both(
+                AuthReader.both(
                         authorizer,
-                        Authorizers.closedIf(route.get("ApiKeyRequired"), Authorizers.API_KEY));
+                        AuthReader.closedIf(route.get("ApiKeyRequired"), AuthReader.API_KEY));
         if (route.get("AuthorizationScopes").isPresent()) {
             route.get("AuthorizationScopes").accept();
-            authorizer = Authorizers.both(authorizer, Authorizers.SCOPES);
+            authorizer = AuthReader.both(authorizer, AuthReader.SCOPES);
         }
         api.add(
                 route.entry(),
                 method,
                 path,
                 backend,
-                Authorizers.both(
-                        authorizer,
-                        Authorizers.closedIfUnknown(route.properties(), route.entry())));
+                AuthReader.both(
+                        authorizer, AuthReader.closedIfUnknown(route.properties(), route.entry())));
     }
 
     private Authorizer authorizerOf(final Resource route, final Api api) {
@@ -241,12 +240,10 @@ final class GatewayParts {
         final Authorizer authorizer =
                 authorizers.computeIfAbsent(
                         named,
-                        one ->
-                                new Authorizers(stack, api)
-                                        .ofGateway(one.entry(), one.properties()));
+                        one -> new AuthReader(stack, api).ofGateway(one.entry(), one.properties()));
         return type.equals("CUSTOM")
                 ? authorizer
-                : Authorizers.both(authorizer, new Authorizer.Closed("the authorization " + type));
+                : AuthReader.both(authorizer, new Authorizer.Closed("the authorization " + type));
     }
 
     /** Leaves out the parts of an API that has not become a site. */

@@ -86,8 +86,8 @@ final class OpenApi {
         final Property endpoint = owner.get(EXTENSION + "endpoint-configuration");
         api.closeIf(endpoint.get("vpcEndpointIds"), "a private endpoint");
         api.closeLike(
-                Authorizers.closedIf(
-                        endpoint.get("disableExecuteApiEndpoint"), Authorizers.DOMAIN_ONLY));
+                AuthReader.closedIf(
+                        endpoint.get("disableExecuteApiEndpoint"), AuthReader.DOMAIN_ONLY));
     }
 
     /** Returns the protection of an operation that has none of its own. */
@@ -120,7 +120,7 @@ final class OpenApi {
         final String type = operation.get(EXTENSION + "auth").get("type").text("NONE");
         if (!type.equalsIgnoreCase("NONE")) {
             authorizer =
-                    Authorizers.both(
+                    AuthReader.both(
                             authorizer,
                             type.equalsIgnoreCase("AWS_IAM")
                                     ? Authorizer.IAM
@@ -133,7 +133,7 @@ final class OpenApi {
                 integration.isPresent()
                         ? Integrations.read(stack, api, resolved(integration))
                         : new Api.Backend(null, null, false),
-                Authorizers.both(authorizer, Authorizers.closedIfUnknown(operation)));
+                AuthReader.both(authorizer, AuthReader.closedIfUnknown(operation)));
     }
 
     /** Follows a {@code $ref} to the definition's shared integrations. */
@@ -151,16 +151,16 @@ final class OpenApi {
      * API Gateway requires every scheme that is listed, although OpenAPI calls them alternatives.
      */
     private Authorizer security(final Property requirements) {
-        Authorizer all = requirements.isUndecided() ? Authorizers.UNDECIDED : Authorizer.PUBLIC;
+        Authorizer all = requirements.isUndecided() ? AuthReader.UNDECIDED : Authorizer.PUBLIC;
         for (final Property requirement : requirements.items()) {
             if (requirement.isUndecided() || !requirement.peek().isKnown()) {
                 requirement.use();
-                return Authorizers.UNDECIDED;
+                return AuthReader.UNDECIDED;
             }
             for (final String name : requirement.selected().entries().keySet()) {
-                all = Authorizers.both(all, schemes.computeIfAbsent(name, this::scheme));
+                all = AuthReader.both(all, schemes.computeIfAbsent(name, this::scheme));
                 if (requirement.has(name)) {
-                    all = Authorizers.both(all, Authorizers.SCOPES);
+                    all = AuthReader.both(all, AuthReader.SCOPES);
                 }
             }
         }
@@ -179,14 +179,14 @@ final class OpenApi {
                     new Authorizer.Closed("the undefined security scheme " + name));
         }
         if (scheme.has(EXTENSION + "authorizer")) {
-            return new Authorizers(stack, api)
+            return new AuthReader(stack, api)
                     .ofGateway(scheme, scheme.get(EXTENSION + "authorizer"));
         }
         if (scheme.get(EXTENSION + "authtype").text("").equalsIgnoreCase("awsSigv4")) {
             return Authorizer.IAM;
         }
         return scheme.get("type").text("").equals("apiKey")
-                ? Authorizers.API_KEY
+                ? AuthReader.API_KEY
                 : new Authorizer.Closed("the security scheme " + name);
     }
 }

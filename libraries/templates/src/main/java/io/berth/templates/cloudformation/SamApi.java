@@ -47,12 +47,12 @@ final class SamApi {
         auth.get("AddDefaultAuthorizerToCorsPreflight").accept();
         auth.get("EnableIamAuthorizer").accept();
         final Authorizer usual = named(auth.get("DefaultAuthorizer"), Authorizer.PUBLIC);
-        final Authorizer key = Authorizers.closedIf(auth.get(API_KEY), Authorizers.API_KEY);
+        final Authorizer key = AuthReader.closedIf(auth.get(API_KEY), AuthReader.API_KEY);
         definition.read();
         events.forEach(event -> readEvent(event, usual, key));
         for (final Api.Draft operation : api.drafts()) {
             if (!ofEvents.contains(operation)) {
-                api.put(operation.with(Authorizers.both(ownOr(operation, usual), key)));
+                api.put(operation.with(AuthReader.both(ownOr(operation, usual), key)));
             }
         }
         for (final Property one : auth.get("Authorizers").entries()) {
@@ -60,7 +60,7 @@ final class SamApi {
                 one.leaveOut("no route uses it", false);
             }
         }
-        api.closeLike(Authorizers.closedIfUnused(auth));
+        api.closeLike(AuthReader.closedIfUnused(auth));
     }
 
     /** As in SAM, the default authorizer applies to the operations that have none. */
@@ -87,7 +87,7 @@ final class SamApi {
     private Authorizer named(final Property name, final Authorizer ifAbsent) {
         final Value value = name.use();
         if (!value.isKnown() || value.node().isAbsent()) {
-            return value.isKnown() ? ifAbsent : Authorizers.UNDECIDED;
+            return value.isKnown() ? ifAbsent : AuthReader.UNDECIDED;
         }
         final String text = value.node().text();
         return Objects.requireNonNullElse(
@@ -98,7 +98,7 @@ final class SamApi {
         final Property written = auth.get("Authorizers").get(name);
         if (written.isPresent()) {
             return authorizers.computeIfAbsent(
-                    name, unused -> new Authorizers(stack, api).ofSam(written));
+                    name, unused -> new AuthReader(stack, api).ofSam(written));
         }
         return switch (name) {
             case "NONE" -> Authorizer.PUBLIC;
@@ -136,7 +136,7 @@ final class SamApi {
                             method,
                             operation.path(),
                             operation.backend().callee() == null ? backend : operation.backend(),
-                            Authorizers.both(own, operation.authorizer())));
+                            AuthReader.both(own, operation.authorizer())));
         } else if (OpenApi.locationOf(api.resource()).isPresent() && !api.awaitsDefinition()) {
             entry.leaveOut(
                     "SAM adds no route to a definition in DefinitionUri, which lacks this one",
@@ -145,7 +145,7 @@ final class SamApi {
         } else {
             final Authorizer around =
                     ownOr(operation(entry, HttpRoute.ANY, path), definition.usualSecurity());
-            api.add(entry, method, path, backend, Authorizers.both(own, around));
+            api.add(entry, method, path, backend, AuthReader.both(own, around));
         }
         ofEvents.add(api.find(entry, method, path));
     }
@@ -160,14 +160,14 @@ final class SamApi {
         all.add(named(own.get("Authorizer"), usual));
         all.add(
                 own.has(API_KEY)
-                        ? Authorizers.closedIf(own.get(API_KEY), Authorizers.API_KEY)
+                        ? AuthReader.closedIf(own.get(API_KEY), AuthReader.API_KEY)
                         : usualKey);
         if (own.has("AuthorizationScopes")) {
             own.get("AuthorizationScopes").accept();
-            all.add(Authorizers.SCOPES);
+            all.add(AuthReader.SCOPES);
         }
-        all.add(Authorizers.closedIfUnused(own));
-        all.add(Authorizers.closedIfUnknown(event.properties(), event.entry()));
-        return all.stream().reduce(Authorizer.PUBLIC, Authorizers::both);
+        all.add(AuthReader.closedIfUnused(own));
+        all.add(AuthReader.closedIfUnknown(event.properties(), event.entry()));
+        return all.stream().reduce(Authorizer.PUBLIC, AuthReader::both);
     }
 }

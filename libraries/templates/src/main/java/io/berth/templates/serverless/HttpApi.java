@@ -13,7 +13,7 @@ final class HttpApi {
     private static final String ID = "HttpApi";
 
     private final Service service;
-    private final Stack stack;
+    private final GeneratedStack stack;
     private final Set<String> methods = new LinkedHashSet<>(List.of("OPTIONS"));
     private final Map<String, Boolean> authorizers = new LinkedHashMap<>();
     private Position first;
@@ -38,7 +38,7 @@ final class HttpApi {
         if (isDefault && !method.equals("ANY")) {
             throw http.get("method").error("the path '*' takes every method");
         }
-        methods.addAll(CorsSettings.methodsOf(method));
+        methods.addAll(ServiceCors.methodsOf(method));
         final String integration = ID + "Integration" + function.id("");
         if (!stack.has(integration)) {
             stack.add(
@@ -145,7 +145,7 @@ final class HttpApi {
                 "DisableExecuteApiEndpoint",
                 settings.get("disableDefaultEndpoint"),
                 "CorsConfiguration",
-                CorsSettings.of(settings, CorsSettings.API_HEADERS, List.copyOf(methods)));
+                ServiceCors.of(settings, ServiceCors.API_HEADERS, List.copyOf(methods)));
         stack.add(
                 first,
                 ID + "Stage",

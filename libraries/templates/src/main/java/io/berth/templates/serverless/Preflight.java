@@ -35,9 +35,9 @@ final class Preflight {
                         .toList();
         origins.addAll(named.isEmpty() ? List.of("*") : named);
         headers.addAll(
-                cors.get("headers").isAbsent() ? CorsSettings.API_HEADERS : cors.texts("headers"));
-        methods.addAll(CorsSettings.methodsOf(method));
-        cors.texts("methods").forEach(more -> methods.addAll(CorsSettings.methodsOf(more)));
+                cors.get("headers").isAbsent() ? ServiceCors.API_HEADERS : cors.texts("headers"));
+        methods.addAll(ServiceCors.methodsOf(method));
+        cors.texts("methods").forEach(more -> methods.addAll(ServiceCors.methodsOf(more)));
         allowsCredentials |= cors.needed("allowCredentials").bool(false);
         if (!cors.needed("maxAge").isAbsent()) {
             maxAgeS = cors.needed("maxAge").integer();

@@ -17,7 +17,7 @@ final class RestApi {
     private static final String METHOD = "AWS::ApiGateway::Method";
 
     private final Service service;
-    private final Stack stack;
+    private final GeneratedStack stack;
     private final Map<String, PathResource> paths = new LinkedHashMap<>();
     private final Set<String> pathIds = new HashSet<>();
     private final Map<String, Node> authorizers = new LinkedHashMap<>();

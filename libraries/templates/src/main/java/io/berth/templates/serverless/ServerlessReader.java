@@ -72,7 +72,7 @@ public final class ServerlessReader {
         final String stage = findings.needed(sources.stage()).text(Sources.DEFAULT_STAGE);
         final String region = findings.needed(sources.region()).text(Arn.DEFAULT_REGION);
         final Service service =
-                new Service(root, nameOf(root), stage, new Stack(findings), findings);
+                new Service(root, nameOf(root), stage, new GeneratedStack(findings), findings);
         checkProvider(service.provider());
         final Plugins plugins = new Plugins(service);
         final Map<String, CodeSpec> code =
@@ -175,7 +175,7 @@ public final class ServerlessReader {
     }
 
     private Application completed(
-            final Application stack, final Stack generated, final Plugins plugins) {
+            final Application stack, final GeneratedStack generated, final Plugins plugins) {
         final List<Omission> omissions = new ArrayList<>(findings.omissions());
         stack.omissions().stream()
                 .filter(one -> !generated.isPlumbing(one))

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  *
  * @param directory the directory of the file, to which all of its paths are relative.
  */
-record Service(Section root, String name, String stage, Stack stack, Findings findings) {
+record Service(Section root, String name, String stage, GeneratedStack stack, Findings findings) {
     /** Returns a path that is relative to the file of {@code root}. */
     static Path pathOf(final Node root, final Node written) {
         try {

@@ -204,7 +204,7 @@ record ServiceFunction(Service service, String key) {
                         "InvokeMode",
                         url.get("invokeMode"),
                         "Cors",
-                        CorsSettings.ofUrl(url));
+                        ServiceCors.ofUrl(url));
     }
 
     private void addEventSettings() {

@@ -12,7 +12,7 @@ final class Triggers {
     private static final String MAPPING = "AWS::Lambda::EventSourceMapping";
 
     private final ServiceFunction function;
-    private final Stack stack;
+    private final GeneratedStack stack;
     private int schedules;
 
     Triggers(final ServiceFunction function) {

@@ -113,7 +113,7 @@ class ServerlessRoutesTest {
                 new Cors(
                         List.of("*"),
                         List.of("OPTIONS", "POST"),
-                        CorsSettings.API_HEADERS,
+                        ServiceCors.API_HEADERS,
                         List.of(),
                         false,
                         Cors.NO_MAX_AGE),

@@ -21,7 +21,7 @@ public final class Connections {
         final HttpLimits limits = new HttpLimits(10, 1 << 20, TimeUnit.HOURS.toNanos(1));
         final Traffic traffic = new Traffic(limits);
         final Connection connection =
-                new Connection(new Dispatcher(routes, gate, faults::add), traffic, limits);
+                new Connection(new RequestRouter(routes, gate, faults::add), traffic, limits);
         final EmbeddedChannel channel =
                 new EmbeddedChannel(
                         new HttpRequestDecoder(), new HttpResponseEncoder(), connection) {

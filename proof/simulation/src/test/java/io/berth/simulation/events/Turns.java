@@ -3,7 +3,7 @@ package io.berth.simulation.events;
 import io.berth.control.FunctionCapacity;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.events.dispatch.Functions;
+import io.berth.events.dispatch.Callees;
 import io.berth.events.state.Command;
 import io.berth.events.state.Event;
 import io.berth.events.state.RunResult;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /** Connects one dispatcher to the workers, and checks its shares and its fairness. */
-final class Turns implements Functions {
+final class Turns implements Callees {
     private static final long FETCH_MS = 1_500;
     private static final long LONGEST_BACK_OFF_MS = 30_000;
 

@@ -37,7 +37,7 @@ public final class Dispatcher {
 
     private final EventView view;
     private final EventLog log;
-    private final Functions functions;
+    private final Callees functions;
     private final LongSupplier clockMs;
     private final Shares shares = new Shares();
     private final Map<String, Shares.Tenant> tenants = new HashMap<>();
@@ -60,7 +60,7 @@ public final class Dispatcher {
     public Dispatcher(
             final EventMachine machine,
             final EventLog log,
-            final Functions functions,
+            final Callees functions,
             final LongSupplier clockMs) {
         this.view = machine.view();
         this.log = log;

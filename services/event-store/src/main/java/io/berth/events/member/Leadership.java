@@ -5,9 +5,9 @@ import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
+import io.berth.events.dispatch.Callees;
 import io.berth.events.dispatch.DeadLetterSync;
 import io.berth.events.dispatch.Dispatcher;
-import io.berth.events.dispatch.Functions;
 import io.berth.events.dispatch.Scheduler;
 import io.berth.events.dispatch.Sweeper;
 import io.berth.events.sources.BatchTarget;
@@ -219,7 +219,7 @@ final class Leadership implements AutoCloseable {
         awaited.forEach(outcome -> outcome.completeExceptionally(lost()));
     }
 
-    private final class Calls implements Functions {
+    private final class Calls implements Callees {
         @Override
         public FunctionCapacity capacity(final Target target) {
             return target.isQueue() ? QueueSender.CAPACITY : outside.capacities.recent(target);

@@ -32,7 +32,7 @@ class DispatcherTest {
             new Dispatcher(
                     machine,
                     (command, applied) -> unapplied.add(() -> applied.accept(apply(command))),
-                    new Functions() {
+                    new Callees() {
                         @Override
                         public FunctionCapacity capacity(final Target target) {
                             return capacity;

@@ -6,8 +6,8 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.Change;
 import io.berth.catalog.StoredFunction;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -42,7 +42,7 @@ final class AliasRoutes {
     private Response create(final Request request) {
         final Input input = Input.of(request).require("Name", VERSION);
         final FunctionName name =
-                FunctionNames.of(request).withQualifier(input.text("Name", 128, NAME));
+                NameParser.of(request).withQualifier(input.text("Name", 128, NAME));
         catalog.change(
                 name,
                 alias -> {
@@ -155,7 +155,7 @@ final class AliasRoutes {
     }
 
     private Response list(final Request request) {
-        final StoredFunction function = catalog.read(FunctionNames.of(request)).existing();
+        final StoredFunction function = catalog.read(NameParser.of(request)).existing();
         final String version = request.query(VERSION);
         return Pages.of(
                 request,
@@ -171,7 +171,7 @@ final class AliasRoutes {
     }
 
     private static FunctionName nameOf(final Request request) {
-        return FunctionNames.of(request)
+        return NameParser.of(request)
                 .withQualifier(Input.matching(request.parameter("alias"), "Name", NAME));
     }
 

@@ -10,8 +10,8 @@ import io.berth.client.AdminClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -66,7 +66,7 @@ final class ConcurrencyRoutes {
     }
 
     private void setReserved(final Request request, final long slots) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         if (name.qualifier() != null) {
             throw LambdaError.invalidParameter(
                     "This operation is permitted on Lambda functions only. Aliases and versions do not support this operation. "
@@ -96,7 +96,7 @@ final class ConcurrencyRoutes {
         return Response.json(
                 200,
                 reserved(
-                        catalog.describe(catalog.read(FunctionNames.of(request)))
+                        catalog.describe(catalog.read(NameParser.of(request)))
                                 .settings()
                                 .reservedConcurrency()));
     }
@@ -112,7 +112,7 @@ final class ConcurrencyRoutes {
                 Input.of(request).require(PROVISIONED).number(PROVISIONED, 1, 1_000_000);
         final String now = Configuration.date(Instant.now());
         catalog.change(
-                FunctionNames.of(request),
+                NameParser.of(request),
                 function -> {
                     final Qualifier of = function.aliasOrVersion();
                     if (of.route().version() == 0) {
@@ -171,7 +171,7 @@ final class ConcurrencyRoutes {
     }
 
     private Response listProvisioned(final Request request) {
-        final StoredFunction function = catalog.read(FunctionNames.of(request)).existing();
+        final StoredFunction function = catalog.read(NameParser.of(request)).existing();
         return Pages.of(
                 request,
                 "ProvisionedConcurrencyConfigs",
@@ -183,7 +183,7 @@ final class ConcurrencyRoutes {
     }
 
     private static FunctionName qualified(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         if (name.isLatest()) {
             throw LambdaError.invalidParameter(
                     "The function resource provided must be an alias or a published version.");

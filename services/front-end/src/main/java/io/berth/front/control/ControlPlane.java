@@ -9,8 +9,8 @@ import io.berth.front.host.HostContent;
 import io.berth.front.host.Hosts;
 import io.berth.front.host.TenantHost;
 import io.berth.front.host.Tenants;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.RecursionPolicies;
@@ -95,7 +95,7 @@ public final class ControlPlane {
     }
 
     public void addTo(final Routes routes, final MappingTags events, final Hosts domains) {
-        final Downloads downloads = new Downloads(catalog.code);
+        final CodeDownloads downloads = new CodeDownloads(catalog.code);
         new FunctionRoutes(catalog, lists, log, downloads).addTo(routes);
         new AliasRoutes(catalog).addTo(routes);
         new ConcurrencyRoutes(catalog, lists).addTo(routes);
@@ -122,7 +122,7 @@ public final class ControlPlane {
                                 200,
                                 Map.of(
                                         "FunctionName",
-                                        catalog.read(FunctionNames.of(request))
+                                        catalog.read(NameParser.of(request))
                                                 .existing()
                                                 .name()
                                                 .name())));

@@ -11,7 +11,7 @@ import io.berth.client.FunctionVersions;
 import io.berth.client.TenantInfo;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlJson;
-import io.berth.front.http.FunctionNames;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.schemas.protocol.SandboxKind;
@@ -120,7 +120,7 @@ final class FunctionLists {
             final Map<String, String> queues) {
         final FunctionVersions versions = item.versions(request.tenant());
         final FunctionName name =
-                FunctionNames.parse(request.caller(), item.name, null)
+                NameParser.parse(request.caller(), item.name, null)
                         .withQualifier(withVersions ? Qualifier.nameOf(item.version) : null);
         return Configuration.readForList(catalog, item.settings(request.tenant()))
                 .listed(new StoredFunction(name, versions, catalog.files::notesUnlessLost), queues);
@@ -226,7 +226,7 @@ final class FunctionLists {
                 one -> Pages.keyOf(one.name()),
                 one -> {
                     final String[] parts = (one.name() + ':' + Qualifier.LATEST).split(":");
-                    final FunctionName name = FunctionNames.parse(request.caller(), parts[0], null);
+                    final FunctionName name = NameParser.parse(request.caller(), parts[0], null);
                     final StoredFunction function =
                             read.computeIfAbsent(parts[0], any -> catalog.readForList(name))
                                     .as(withVersions ? parts[1] : null);

@@ -10,8 +10,8 @@ import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.FunctionSetting;
 import io.berth.code.Manifest;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -37,13 +37,13 @@ final class FunctionRoutes {
     private final Catalog catalog;
     private final FunctionLists lists;
     private final Consumer<String> log;
-    private final Downloads downloads;
+    private final CodeDownloads downloads;
 
     FunctionRoutes(
             final Catalog catalog,
             final FunctionLists lists,
             final Consumer<String> log,
-            final Downloads downloads) {
+            final CodeDownloads downloads) {
         this.downloads = downloads;
         this.log = log;
         this.catalog = catalog;
@@ -103,7 +103,7 @@ final class FunctionRoutes {
     private static FunctionName newName(final Request request, final Input input) {
         final FunctionName name =
                 latest(
-                        FunctionNames.parse(
+                        NameParser.parse(
                                 request.caller(), input.text("FunctionName", 140, NEW_NAME), null));
         if (name.name().length() > NameText.MAX_BYTES) {
             throw LambdaError.invalidParameter(
@@ -126,7 +126,7 @@ final class FunctionRoutes {
     }
 
     private Response configure(final Request request) {
-        final FunctionName name = latest(FunctionNames.of(request));
+        final FunctionName name = latest(NameParser.of(request));
         final Warnings warnings = new Warnings();
         final Input input = Input.of(request);
         checkDeadLetterQueue(name, input);
@@ -158,7 +158,7 @@ final class FunctionRoutes {
     }
 
     private Response updateCode(final Request request) {
-        final FunctionName name = latest(FunctionNames.of(request));
+        final FunctionName name = latest(NameParser.of(request));
         try (CodeUpload upload = new CodeUpload()) {
             final Input input = upload.read(request.body());
             final Archive archive = upload.archive(input);
@@ -198,7 +198,7 @@ final class FunctionRoutes {
     }
 
     private Response publish(final Request request) {
-        final FunctionName name = latest(FunctionNames.of(request));
+        final FunctionName name = latest(NameParser.of(request));
         final Input input = Input.of(request);
         input.refuse("PublishTo");
         final String description = input.text("Description", 256);
@@ -237,11 +237,11 @@ final class FunctionRoutes {
     }
 
     private Response configuration(final Request request) {
-        return Response.json(200, whole(FunctionNames.of(request)));
+        return Response.json(200, whole(NameParser.of(request)));
     }
 
     private Response get(final Request request) {
-        final StoredFunction function = catalog.read(FunctionNames.of(request));
+        final StoredFunction function = catalog.read(NameParser.of(request));
         final Configuration configuration = Configuration.read(catalog, function);
         final ObjectNode answer = Json.object().set("Configuration", configuration.whole(function));
         final ObjectNode code = answer.putObject("Code");
@@ -265,7 +265,7 @@ final class FunctionRoutes {
     private Response download(final Request request) {
         final Manifest manifest =
                 catalog.files.manifest(
-                        catalog.describe(catalog.read(FunctionNames.of(request))).settings());
+                        catalog.describe(catalog.read(NameParser.of(request))).settings());
         if (manifest == null) {
             throw Input.noResource();
         }
@@ -274,7 +274,7 @@ final class FunctionRoutes {
     }
 
     private Response versions(final Request request) {
-        final StoredFunction function = catalog.readForList(FunctionNames.of(request)).existing();
+        final StoredFunction function = catalog.readForList(NameParser.of(request)).existing();
         final Map<String, String> queues = new HashMap<>();
         return Pages.of(
                 request,
@@ -287,7 +287,7 @@ final class FunctionRoutes {
     }
 
     private Response delete(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         if (name.qualifier() == null) {
             catalog.read(name).existing();
         } else if (name.isLatest()) {

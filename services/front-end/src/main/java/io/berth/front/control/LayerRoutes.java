@@ -51,9 +51,9 @@ final class LayerRoutes {
                     + "nodejs18.x, ruby3.2, python3.4, ruby3.3, ruby3.4, ruby2.5, python3.6, python2.7";
 
     private final Catalog catalog;
-    private final Downloads downloads;
+    private final CodeDownloads downloads;
 
-    LayerRoutes(final Catalog catalog, final Downloads downloads) {
+    LayerRoutes(final Catalog catalog, final CodeDownloads downloads) {
         this.catalog = catalog;
         this.downloads = downloads;
     }

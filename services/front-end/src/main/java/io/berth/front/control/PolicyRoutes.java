@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.StoredFunction;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -40,7 +40,7 @@ final class PolicyRoutes {
     }
 
     private Response get(final Request request) {
-        final StoredFunction function = catalog.read(FunctionNames.of(request));
+        final StoredFunction function = catalog.read(NameParser.of(request));
         if (function.note(POLICY).isEmpty()) {
             throw Input.noResource();
         }
@@ -51,7 +51,7 @@ final class PolicyRoutes {
     }
 
     private Response add(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         final Input input = Input.of(request).require("StatementId", "Action", "Principal");
         if (Qualifier.LATEST.equals(name.qualifier())) {
             throw LambdaError.invalidParameter(
@@ -87,7 +87,7 @@ final class PolicyRoutes {
     private Response remove(final Request request) {
         final String id = request.parameter("id");
         catalog.edit(
-                FunctionNames.of(request),
+                NameParser.of(request),
                 function -> {
                     if (!function.versions().exists()) {
                         throw LambdaError.notFound("No policy found for: " + function.name().arn());

@@ -4,8 +4,8 @@ import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.StoredFunction.Recursion;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -45,7 +45,7 @@ final class RecursionRoutes {
     }
 
     private static FunctionName nameOf(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         if (name.qualifier() != null) {
             throw LambdaError.invalidParameter(
                     "The recursion setting applies to all versions of a function. Specify a function name or an unqualified function ARN.");

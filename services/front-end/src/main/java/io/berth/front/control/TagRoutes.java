@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.StoredFunction;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -99,7 +99,7 @@ public final class TagRoutes {
                 default -> LambdaError.unsupported("A tag on anything but a function");
             };
         }
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         if (name.qualifier() != null) {
             throw LambdaError.invalidParameter(
                     "Tags on function aliases and versions are not supported. Please specify a function ARN.");

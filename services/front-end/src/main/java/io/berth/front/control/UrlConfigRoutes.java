@@ -9,8 +9,8 @@ import io.berth.catalog.Catalog;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.StoredUrl;
 import io.berth.front.host.HostContent;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -72,7 +72,7 @@ final class UrlConfigRoutes {
     }
 
     private Response list(final Request request) {
-        final StoredFunction function = existing(catalog.read(FunctionNames.of(request)).as(null));
+        final StoredFunction function = existing(catalog.read(NameParser.of(request)).as(null));
         return Pages.of(
                 request,
                 "FunctionUrlConfigs",
@@ -153,7 +153,7 @@ final class UrlConfigRoutes {
     }
 
     private static FunctionName nameOf(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         Input.matching(name.qualifier(), "Qualifier", "((?!^\\d+$)^[0-9a-zA-Z-_]+$)");
         return name;
     }

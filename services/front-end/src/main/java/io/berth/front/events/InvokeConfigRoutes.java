@@ -13,8 +13,8 @@ import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
 import io.berth.front.control.StoreErrors;
 import io.berth.front.http.Caller;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -72,7 +72,7 @@ final class InvokeConfigRoutes {
     }
 
     private Response write(final Request request, final boolean merges) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         final Input input = Input.of(request);
         if (!input.has(RETRIES) && !input.has(AGE) && !input.has(DESTINATIONS)) {
             throw LambdaError.invalidParameter(
@@ -139,7 +139,7 @@ final class InvokeConfigRoutes {
                                     quote(destinations, ON_SUCCESS),
                                     quote(destinations, ON_FAILURE)));
         }
-        final FunctionName name = FunctionNames.parse(caller, arn, null);
+        final FunctionName name = NameParser.parse(caller, arn, null);
         // An explicit $LATEST is kept, because deployment tools compare the ARN that they read
         // back.
         return name.qualifier() == null ? name.name() : name.name() + ':' + name.qualifier();
@@ -154,7 +154,7 @@ final class InvokeConfigRoutes {
         for (final String name : List.of(config.onSuccess(), config.onFailure())) {
             if (!name.isEmpty()
                     && QueueArn.parse(name).isEmpty()
-                    && !exists.test(FunctionNames.parse(caller, name, null))) {
+                    && !exists.test(NameParser.parse(caller, name, null))) {
                 return LambdaError.invalidParameter(
                         "The destination ARN " + ApiValues.arnOf(caller, name) + " is invalid.");
             }
@@ -163,12 +163,12 @@ final class InvokeConfigRoutes {
     }
 
     private Response get(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         return Response.json(200, show(request.caller(), find(read(name).orElse(List.of()), name)));
     }
 
     private Response list(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         final Optional<List<InvokeConfig>> configs = read(name);
         if (configs.isPresent() && !exists.test(name.withQualifier(null))) {
             throw noFunction();
@@ -182,7 +182,7 @@ final class InvokeConfigRoutes {
     }
 
     private Response delete(final Request request) {
-        final FunctionName name = FunctionNames.of(request);
+        final FunctionName name = NameParser.of(request);
         final Outcome outcome = store.deleteConfig(ApiValues.targetOf(name));
         if (outcome == Outcome.NOT_FOUND) {
             throw noConfig(name);

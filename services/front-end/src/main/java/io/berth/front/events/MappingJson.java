@@ -11,8 +11,8 @@ import io.berth.events.QueueArn;
 import io.berth.events.Target;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.json.Json;
 import java.io.IOException;
 import java.util.List;
@@ -143,8 +143,7 @@ final class MappingJson {
         }
         Target target = old.target();
         if (input.has(FUNCTION)) {
-            final FunctionName function =
-                    FunctionNames.parse(caller, input.text(FUNCTION, 256), null);
+            final FunctionName function = NameParser.parse(caller, input.text(FUNCTION, 256), null);
             target = ApiValues.targetOf(function);
             document.put(
                     NAMED,

@@ -14,8 +14,8 @@ import io.berth.front.control.Input;
 import io.berth.front.control.Pages;
 import io.berth.front.control.StoreErrors;
 import io.berth.front.http.Caller;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -104,8 +104,7 @@ final class MappingRoutes {
         final FunctionName function =
                 request.query("FunctionName") == null
                         ? null
-                        : FunctionNames.parse(
-                                request.caller(), request.query("FunctionName"), null);
+                        : NameParser.parse(request.caller(), request.query("FunctionName"), null);
         return Pages.of(
                 request,
                 "EventSourceMappings",

@@ -10,8 +10,8 @@ import io.berth.events.ScheduleInfo;
 import io.berth.events.Target;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.json.Json;
 import java.io.IOException;
 import java.util.Objects;
@@ -85,7 +85,7 @@ final class ScheduleJson {
                 "KinesisParameters",
                 "SageMakerPipelineParameters",
                 "SqsParameters");
-        return ApiValues.targetOf(FunctionNames.parse(caller, arn, null));
+        return ApiValues.targetOf(NameParser.parse(caller, arn, null));
     }
 
     private static String payloadOf(final Input target) {

@@ -65,7 +65,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         DISCARDING
     }
 
-    private final Dispatcher dispatcher;
+    private final RequestRouter dispatcher;
     private final Traffic traffic;
     private final HttpLimits limits;
     private final Queue<HttpObject> pipelined = new ArrayDeque<>(1);
@@ -96,7 +96,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private Upload upload;
     private Response sending;
 
-    Connection(final Dispatcher dispatcher, final Traffic traffic, final HttpLimits limits) {
+    Connection(final RequestRouter dispatcher, final Traffic traffic, final HttpLimits limits) {
         this.dispatcher = dispatcher;
         this.traffic = traffic;
         this.limits = limits;
@@ -186,7 +186,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         dropUpload();
         state = State.DISCARDING;
         isLast = true;
-        send(Dispatcher.withRoom(account, request.route().responseTo(refusal)));
+        send(RequestRouter.withRoom(account, request.route().responseTo(refusal)));
     }
 
     private void receive(final HttpObject part) {
@@ -289,7 +289,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void dispatch() {
         if (deferredRefusal != null) {
             dropUpload();
-            sendLater(Dispatcher.withRoom(account, request.route().responseTo(deferredRefusal)));
+            sendLater(RequestRouter.withRoom(account, request.route().responseTo(deferredRefusal)));
             deferredRefusal = null;
         } else if (account.requests().tryTake(1)) {
             final Upload whole = upload;

@@ -57,7 +57,7 @@ public final class HttpServer implements AutoCloseable {
     private final ChannelGroup connections = new DefaultChannelGroup(threads.next());
     private final HttpLimits limits;
     final Traffic traffic;
-    private final Dispatcher dispatcher;
+    private final RequestRouter dispatcher;
     private Function<String, SslContext> tls;
     private ExecutorService handshakes;
     private Channel listener;
@@ -70,13 +70,13 @@ public final class HttpServer implements AutoCloseable {
             final Consumer<String> log) {
         this.limits = limits;
         traffic = new Traffic(limits);
-        dispatcher = new Dispatcher(routes, gate, log);
+        dispatcher = new RequestRouter(routes, gate, log);
     }
 
     /**
-     * Requires TLS except on routes that {@link Route#allowsPlainText allow plain text}. Call this
-     * before {@link #listen}. {@code contexts} is queried for each new connection, with the host
-     * name that its client sends, or null.
+     * Requires TLS except on routes that {@link Endpoint#allowsPlainText allow plain text}. Call
+     * this before {@link #listen}. {@code contexts} is queried for each new connection, with the
+     * host name that its client sends, or null.
      */
     public void requireTls(final Function<String, SslContext> contexts) {
         tls = contexts;
@@ -138,7 +138,7 @@ public final class HttpServer implements AutoCloseable {
         if (tls != null) {
             channel.pipeline().addLast(new TlsDetector(tls, handshakes, connection::onTls));
         }
-        channel.pipeline().addLast(new RequestDecoder(), new HttpResponseEncoder(), connection);
+        channel.pipeline().addLast(new BoundedDecoder(), new HttpResponseEncoder(), connection);
     }
 
     /** Stops accepting requests and waits for those in flight. Returns false on timeout. */

@@ -64,13 +64,13 @@ public record OtherService(String name, ErrorFormat format) {
             return null;
         }
         final String signed = signedFor(request);
-        if (signed.equals(Route.LAMBDA)
+        if (signed.equals(Endpoint.LAMBDA)
                 || signed.equals(request.route().service())
                 || signed.isEmpty() && isDated) {
             return null;
         }
         final OtherService service = recognise(request, signed);
-        if (!request.route().service().equals(Route.LAMBDA)) {
+        if (!request.route().service().equals(Endpoint.LAMBDA)) {
             // Scheduler shares its paths with other services, such as Glue DataBrew.
             return service;
         }
@@ -99,7 +99,7 @@ public record OtherService(String name, ErrorFormat format) {
             return new OtherService(signed, ErrorFormat.S3);
         }
         final String type = header(request, HttpHeaderNames.CONTENT_TYPE).toLowerCase(Locale.ROOT);
-        final String target = request.header(Route.TARGET);
+        final String target = request.header(Endpoint.TARGET);
         if (header(request, SMITHY).equals("rpc-v2-cbor")) {
             return new OtherService(signed, ErrorFormat.RPC_V2_CBOR);
         }

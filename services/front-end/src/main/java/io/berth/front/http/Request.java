@@ -42,7 +42,7 @@ public final class Request {
     private final boolean hasTls;
     private final Authenticator gate;
     private final String id;
-    private Route route;
+    private Endpoint route;
     private PathSegments segments;
     private byte[] body = NOTHING;
     private Upload upload;
@@ -89,7 +89,7 @@ public final class Request {
         return id;
     }
 
-    public Route route() {
+    public Endpoint route() {
         return route;
     }
 
@@ -195,7 +195,9 @@ public final class Request {
         return peer.getAddress().isLoopbackAddress();
     }
 
-    /** Returns the caller. On an {@link Route#open open} route this authenticates and may throw. */
+    /**
+     * Returns the caller. On an {@link Endpoint#open open} route this authenticates and may throw.
+     */
     public Caller caller() {
         if (caller == null) {
             caller = gate.identify(this);

@@ -31,13 +31,13 @@ public final class Routes {
         CompletableFuture<String> tenantOf(Request head);
     }
 
-    private final List<Route> routes = new ArrayList<>();
+    private final List<Endpoint> routes = new ArrayList<>();
     private final Function<String, Executor> blocking;
     private Predicate<Request> isForHost = request -> false;
     private Function<Request, CompletableFuture<Boolean>> isUnowned;
-    private Route forHosts;
-    private final Route unknown =
-            new Route("*", "/*", Routes::refuse).open().forUnknown().admittedBy(Routes::refuse);
+    private Endpoint forHosts;
+    private final Endpoint unknown =
+            new Endpoint("*", "/*", Routes::refuse).open().forUnknown().admittedBy(Routes::refuse);
 
     public Routes() {
         blocking = new TenantPool("berth-front-blocking", BLOCKING_THREADS)::of;
@@ -54,8 +54,8 @@ public final class Routes {
      * @param path a pattern such as {@code /functions/{name}/code}; a trailing {@code /*} also
      *     matches all paths below it.
      */
-    public Route add(final String method, final String path, final Handler handler) {
-        final Route route = new Route(method, path, handler);
+    public Endpoint add(final String method, final String path, final Handler handler) {
+        final Endpoint route = new Endpoint(method, path, handler);
         routes.add(route);
         return route;
     }
@@ -66,30 +66,30 @@ public final class Routes {
      * @param hasNoOwner completes with true if the host's tenant turns out not to exist, which
      *     leaves the request to the other routes. It must not block.
      */
-    public Route addForHosts(
+    public Endpoint addForHosts(
             final Predicate<Request> isTenants,
             final Function<Request, CompletableFuture<Boolean>> hasNoOwner,
             final Handler handler) {
         isForHost = isTenants;
         isUnowned = hasNoOwner;
-        forHosts = new Route("*", "/*", handler).forHosts();
+        forHosts = new Endpoint("*", "/*", handler).forHosts();
         return forHosts;
     }
 
     /** Like {@link #add}, for a handler that blocks. */
-    public Route addBlocking(
+    public Endpoint addBlocking(
             final String method, final String path, final BlockingHandler handler) {
         return addBlocking(method, path, blocking, handler);
     }
 
     /** Like {@link #addBlocking}, but on a dedicated thread that cluster calls can't hold up. */
-    public Route addWithOwnThread(
+    public Endpoint addWithOwnThread(
             final String method, final String path, final BlockingHandler handler) {
         return addBlocking(method, path, new TenantPool("berth-front-local", 1)::of, handler);
     }
 
     /** Like {@link #addBlocking}, but on the executor that {@code threads} has for the tenant. */
-    public Route addBlocking(
+    public Endpoint addBlocking(
             final String method,
             final String path,
             final Function<String, Executor> threads,
@@ -108,7 +108,7 @@ public final class Routes {
         return blocking.apply(tenant);
     }
 
-    Route find(final Request request, final PathSegments segments) {
+    Endpoint find(final Request request, final PathSegments segments) {
         return isForHost.test(request) ? forHosts : findInApi(request, segments);
     }
 
@@ -116,9 +116,9 @@ public final class Routes {
         return isUnowned.apply(request);
     }
 
-    Route findInApi(final Request request, final PathSegments segments) {
+    Endpoint findInApi(final Request request, final PathSegments segments) {
         final String method = request.method();
-        for (final Route route : routes) {
+        for (final Endpoint route : routes) {
             if (route.matches(method, segments) && route.matchesTarget(request)) {
                 return route;
             }

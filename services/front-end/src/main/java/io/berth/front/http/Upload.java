@@ -6,7 +6,7 @@ import java.util.Arrays;
 /** A request's body buffer, and the memory reserved for it until the handler completes. */
 final class Upload {
     private final Account account;
-    private final Route route;
+    private final Endpoint route;
     private final int maxLength;
     private final int expected;
     private byte[] bytes = {};
@@ -15,7 +15,7 @@ final class Upload {
     private int copied;
 
     /** {@code announced} is the request's Content-Length, or -1 if it has none. */
-    Upload(final Account account, final Route route, final long announced) {
+    Upload(final Account account, final Endpoint route, final long announced) {
         this.account = account;
         this.route = route;
         maxLength = route.maxBody();

@@ -8,8 +8,8 @@ import io.berth.client.CallId;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.front.http.Chunks;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -101,7 +101,7 @@ public final class InvokeRoutes {
     }
 
     private Invocation read(final Request request) {
-        final FunctionName function = FunctionNames.of(request);
+        final FunctionName function = NameParser.of(request);
 
         final CallAttributes asked =
                 CallAttributes.NONE

@@ -34,7 +34,7 @@ final class FieldsPattern implements Predicate<String> {
 
     private static Predicate<String> field(final PatternText text) {
         final Set<String> names = new HashSet<>();
-        return Conditions.compound(
+        return Comparisons.compound(
                 text,
                 () -> {
                     names.add(text.word("the name of a field", DELIMITERS));
@@ -43,7 +43,7 @@ final class FieldsPattern implements Predicate<String> {
                     }
                     return text.sees(",") || text.sees("]")
                             ? value -> true
-                            : Conditions.comparison(text);
+                            : Comparisons.comparison(text);
                 });
     }
 

@@ -20,7 +20,7 @@ final class JsonPattern {
 
     static Predicate<String> read(final PatternText text) {
         text.expect("{");
-        final Predicate<JsonNode> condition = Conditions.compound(text, () -> condition(text));
+        final Predicate<JsonNode> condition = Comparisons.compound(text, () -> condition(text));
         text.expect("}");
         return line -> objectIn(line).filter(condition).isPresent();
     }
@@ -45,7 +45,7 @@ final class JsonPattern {
             return json -> selector.apply(json).isEmpty();
         }
         final Predicate<JsonNode> test =
-                text.takes("IS") ? constant(text) : scalar(Conditions.comparison(text));
+                text.takes("IS") ? constant(text) : scalar(Comparisons.comparison(text));
         return json -> selector.apply(json).stream().anyMatch(test);
     }
 

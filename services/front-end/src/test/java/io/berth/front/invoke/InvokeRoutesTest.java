@@ -16,8 +16,8 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Caller;
-import io.berth.front.http.FunctionNames;
 import io.berth.front.http.LambdaError;
+import io.berth.front.http.NameParser;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
@@ -130,7 +130,7 @@ class InvokeRoutesTest {
         final FunctionName function = new FunctionName("shop", "local", "f", "live");
         assertEquals(
                 function,
-                FunctionNames.parse(new Caller("shop", "local", ""), function.arn(), "live"));
+                NameParser.parse(new Caller("shop", "local", ""), function.arn(), "live"));
     }
 
     @Test

@@ -168,7 +168,7 @@ public final class Extensions {
     // ---- requests; a missing header is null
 
     /** Registers an extension and returns its identifier. */
-    public String register(final String name, final String body) throws Refusal {
+    public String register(final String name, final String body) throws ApiError {
         final Extension known =
                 all.stream().filter(one -> one.name.equals(name)).findFirst().orElse(null);
         if (known == null && isLegacy) {
@@ -177,7 +177,7 @@ public final class Extensions {
             return INERT_ID;
         }
         if (name == null || name.isEmpty() || name.length() > LONGEST_NAME) {
-            throw Refusal.forbidden(
+            throw ApiError.forbidden(
                     "Extension.InvalidExtensionName",
                     "Lambda-Extension-Name must have 1 to " + LONGEST_NAME + " characters");
         }
@@ -186,12 +186,12 @@ public final class Extensions {
             throw wrongState(known, "has already registered");
         }
         if (isRegistrationClosed) {
-            throw Refusal.forbidden(
+            throw ApiError.forbidden(
                     "Extension.RegistrationClosed",
                     "extensions must register before the runtime asks for its first call");
         }
         if (known == null && all.size() >= MAX_COUNT) {
-            throw Refusal.forbidden(
+            throw ApiError.forbidden(
                     "Extension.TooManyExtensions",
                     "a function has at most " + MAX_COUNT + " extensions");
         }
@@ -208,11 +208,11 @@ public final class Extensions {
     }
 
     private static List<String> eventsOf(
-            final String body, final String name, final boolean isExternal) throws Refusal {
+            final String body, final String name, final boolean isExternal) throws ApiError {
         final Map<?, ?> request = JsonInput.object(body);
         final Object given = request == null ? "" : request.get("events");
         if (given != null && !(given instanceof List)) {
-            throw Refusal.forbidden(
+            throw ApiError.forbidden(
                     "InvalidRequestFormat", "the body must be a JSON object with a list of events");
         }
         final List<String> events =
@@ -221,13 +221,13 @@ public final class Extensions {
                         : ((List<?>) given).stream().map(String::valueOf).distinct().toList();
         for (final String event : events) {
             if (event.equals(Extension.SHUTDOWN) && !isExternal) {
-                throw Refusal.forbidden(
+                throw ApiError.forbidden(
                         "Extension.InvalidEventType",
                         "only external extensions get SHUTDOWN, and /opt/extensions has no file "
                                 + name);
             }
             if (!event.equals(Extension.INVOKE) && !event.equals(Extension.SHUTDOWN)) {
-                throw Refusal.forbidden(
+                throw ApiError.forbidden(
                         "Extension.InvalidEventType",
                         "the events are INVOKE and SHUTDOWN, not " + event);
             }
@@ -236,7 +236,7 @@ public final class Extensions {
     }
 
     /** Completes the extension's current event, and answers the poll with its next one. */
-    public void next(final String id, final Poll poll) throws Refusal {
+    public void next(final String id, final Poll poll) throws ApiError {
         if (isInert(id)) {
             return;
         }
@@ -255,7 +255,7 @@ public final class Extensions {
      */
     public void failed(
             final String id, final boolean isAtInit, final String errorType, final String reason)
-            throws Refusal {
+            throws ApiError {
         if (isInert(id)) {
             if (isAtInit && !isRegistrationClosed) {
                 host.onExtensionFailed("Extension.InitError", reason);
@@ -264,7 +264,7 @@ public final class Extensions {
         }
         final Extension extension = find(id);
         if (errorType == null || errorType.isEmpty()) {
-            throw Refusal.forbidden(
+            throw ApiError.forbidden(
                     "Extension.MissingHeader", "Lambda-Extension-Function-Error-Type is missing");
         }
         if (isAtInit && !extension.isInitialising()) {
@@ -278,14 +278,14 @@ public final class Extensions {
 
     /** Subscribes an extension to the Telemetry API or the Logs API. */
     public void subscribe(final String id, final boolean isLogsApi, final String body)
-            throws Refusal {
+            throws ApiError {
         if (isInert(id)) {
             return;
         }
         final Extension extension = find(id);
         final String api = Subscription.apiName(isLogsApi);
         if (isInitialised) {
-            throw Refusal.forbidden(
+            throw ApiError.forbidden(
                     api + ".SubscriptionClosed",
                     "extensions must subscribe while the sandbox starts");
         }
@@ -297,7 +297,7 @@ public final class Extensions {
                             + api
                             + " API needs bubblewrap or runc: in the host's network, a port could be any program's";
             warnOnce(text);
-            throw new Refusal(202, api + ".NotSupported", text);
+            throw new ApiError(202, api + ".NotSupported", text);
         }
         if (telemetry.subscribe(extension.name, subscription)) {
             host.publish(
@@ -322,9 +322,9 @@ public final class Extensions {
         }
     }
 
-    private Extension find(final String id) throws Refusal {
+    private Extension find(final String id) throws ApiError {
         if (id == null || id.isEmpty()) {
-            throw Refusal.forbidden(
+            throw ApiError.forbidden(
                     "Extension.MissingExtensionIdentifier",
                     "Lambda-Extension-Identifier is missing");
         }
@@ -336,13 +336,13 @@ public final class Extensions {
                 return extension;
             }
         }
-        throw Refusal.forbidden(
+        throw ApiError.forbidden(
                 "Extension.UnknownExtensionIdentifier",
                 "no extension of this sandbox has that identifier");
     }
 
-    private static Refusal wrongState(final Extension extension, final String what) {
-        return Refusal.forbidden(
+    private static ApiError wrongState(final Extension extension, final String what) {
+        return ApiError.forbidden(
                 "Extension.InvalidExtensionState", "extension " + extension.name + " " + what);
     }
 }

@@ -42,11 +42,11 @@ record Subscription(
         return isLogsApi ? "Logs" : "Telemetry";
     }
 
-    static Subscription parse(final String body, final boolean isLogsApi) throws Refusal {
+    static Subscription parse(final String body, final boolean isLogsApi) throws ApiError {
         try {
             return read(object(JsonInput.object(body), "the body"), isLogsApi);
         } catch (final IllegalArgumentException | URISyntaxException invalid) {
-            throw new Refusal(400, apiName(isLogsApi) + ".ValidationError", invalid.getMessage());
+            throw new ApiError(400, apiName(isLogsApi) + ".ValidationError", invalid.getMessage());
         }
     }
 

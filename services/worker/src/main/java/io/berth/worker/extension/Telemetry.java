@@ -75,10 +75,10 @@ public final class Telemetry {
     }
 
     /** Adds a subscriber. Returns false if the extension has already subscribed. */
-    boolean subscribe(final String extension, final Subscription subscription) throws Refusal {
+    boolean subscribe(final String extension, final Subscription subscription) throws ApiError {
         final Subscriber known = subscribers.get(extension);
         if (known != null && known.subscription.isLogsApi() != subscription.isLogsApi()) {
-            throw new Refusal(
+            throw new ApiError(
                     400,
                     Subscription.apiName(subscription.isLogsApi()) + ".ValidationError",
                     "an extension can use the Telemetry API or the Logs API, but not both");

@@ -1,8 +1,8 @@
 package io.berth.worker.process;
 
 import io.berth.wire.PayloadLimits;
+import io.berth.worker.extension.ApiError;
 import io.berth.worker.extension.Extensions;
-import io.berth.worker.extension.Refusal;
 import io.berth.worker.protocol.PayloadLoan;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -300,11 +300,11 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
     }
 
     /** Takes an extension's request for its next event. */
-    void nextEvent(final String extensionId) throws Refusal {
+    void nextEvent(final String extensionId) throws ApiError {
         isExtension = true;
         try {
             session.extensions().next(extensionId, this);
-        } catch (final Refusal refusal) {
+        } catch (final ApiError refusal) {
             isExtension = false;
             throw refusal;
         }

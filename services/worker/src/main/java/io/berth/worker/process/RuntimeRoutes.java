@@ -3,7 +3,7 @@ package io.berth.worker.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
-import io.berth.worker.extension.Refusal;
+import io.berth.worker.extension.ApiError;
 import io.berth.worker.logs.JsonObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -36,7 +36,7 @@ final class RuntimeRoutes {
 
     private interface Route {
         /** Returns the response, or null if it is sent when there is an event. */
-        RuntimeAnswer serve(Request request) throws Refusal;
+        RuntimeAnswer serve(Request request) throws ApiError;
     }
 
     /** A request that has been read completely. */
@@ -67,7 +67,7 @@ final class RuntimeRoutes {
         }
         try {
             return route.serve(request);
-        } catch (final Refusal refusal) {
+        } catch (final ApiError refusal) {
             return RuntimeAnswers.refusal(
                     HttpResponseStatus.valueOf(refusal.status()),
                     refusal.type(),
@@ -88,7 +88,7 @@ final class RuntimeRoutes {
                 : RuntimeAnswers.outOfOrder("the runtime has started already");
     }
 
-    private static RuntimeAnswer register(final Request request) throws Refusal {
+    private static RuntimeAnswer register(final Request request) throws ApiError {
         final RuntimeSession session = request.session;
         final String id =
                 session.extensions()
@@ -109,13 +109,13 @@ final class RuntimeRoutes {
         return RuntimeAnswers.toExtension("Lambda-Extension-Identifier", id, function.toString());
     }
 
-    private static RuntimeAnswer nextEvent(final Request request) throws Refusal {
+    private static RuntimeAnswer nextEvent(final Request request) throws ApiError {
         request.connection.nextEvent(request.extensionId());
         return null;
     }
 
     private static RuntimeAnswer extensionError(final Request request, final boolean isAtInit)
-            throws Refusal {
+            throws ApiError {
         final String type = request.header("Lambda-Extension-Function-Error-Type");
         final FunctionError error = FunctionError.posted(type, request.body);
         request.session
@@ -129,7 +129,7 @@ final class RuntimeRoutes {
     }
 
     private static RuntimeAnswer subscribe(final Request request, final boolean isLogsApi)
-            throws Refusal {
+            throws ApiError {
         request.session
                 .extensions()
                 .subscribe(request.extensionId(), isLogsApi, new String(request.body, UTF_8));

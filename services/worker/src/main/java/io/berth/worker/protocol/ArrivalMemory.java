@@ -17,7 +17,7 @@ final class ArrivalMemory {
     private final ArrayList<Arrival> lent = new ArrayList<>();
 
     /** Each function's share of the buffers that are being filled or are lent. */
-    private final Shares shares = new Shares();
+    private final MemoryShares shares = new MemoryShares();
 
     private long bytes;
 

@@ -12,7 +12,7 @@ final class Collectors {
     private final SandboxRuntime runtime;
     private final ArrayList<Delivery> goingOn = new ArrayList<>();
     private final ArrayList<Delivery> heldBack = new ArrayList<>();
-    private final Shares shares = new Shares();
+    private final MemoryShares shares = new MemoryShares();
 
     Collectors(final SandboxRuntime runtime) {
         this.runtime = runtime;

@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
 final class CommandReader {
     private final SandboxSupervisor supervisor;
     private final PayloadReceiver arrivals;
-    private final Bookings bookings;
+    private final BookingEnds bookings;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StartSandboxDecoder start = new StartSandboxDecoder();
     private final StopSandboxDecoder stop = new StopSandboxDecoder();
@@ -27,7 +27,7 @@ final class CommandReader {
     CommandReader(
             final SandboxSupervisor supervisor,
             final PayloadReceiver arrivals,
-            final Bookings bookings) {
+            final BookingEnds bookings) {
         this.supervisor = supervisor;
         this.arrivals = arrivals;
         this.bookings = bookings;

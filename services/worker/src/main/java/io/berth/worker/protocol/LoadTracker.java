@@ -36,7 +36,7 @@ final class LoadTracker implements LoadListener {
     /** Functions that have run since the previous round, or that are still to be reported. */
     final ArrayList<FunctionUse> active = new ArrayList<>();
 
-    /** The open bookings; {@link Bookings} maintains this list. */
+    /** The open bookings; {@link BookingEnds} maintains this list. */
     final ArrayList<Booking> bookings = new ArrayList<>();
 
     private final HeldSandboxes table;

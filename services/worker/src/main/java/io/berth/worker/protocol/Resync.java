@@ -10,7 +10,7 @@ import io.berth.schemas.protocol.WorkerResyncEncoder;
 final class Resync {
     private final Registration registration;
     private final EventSender events;
-    private final Bookings bookings;
+    private final BookingEnds bookings;
     private final WorkerResyncEncoder message = new WorkerResyncEncoder();
     private long highestTerm = Long.MIN_VALUE;
     private long lastEgressNumber;
@@ -18,7 +18,7 @@ final class Resync {
     private long askedWithNumber;
     private long askedNs;
 
-    Resync(final Registration registration, final EventSender events, final Bookings bookings) {
+    Resync(final Registration registration, final EventSender events, final BookingEnds bookings) {
         this.registration = registration;
         this.events = events;
         this.bookings = bookings;

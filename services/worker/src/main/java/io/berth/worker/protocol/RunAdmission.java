@@ -42,7 +42,7 @@ final class RunAdmission {
     private final ResultStore results;
     private final HeldSandboxes table;
     private final SandboxSupervisor supervisor;
-    private final Bookings bookings;
+    private final BookingEnds bookings;
 
     /** A direct-mapped cache of tokens that were reported as refused and belong to no slot. */
     private final long[] refusedUnknown = new long[REMEMBERED_REFUSALS];
@@ -66,7 +66,7 @@ final class RunAdmission {
             final ResultStore results,
             final HeldSandboxes table,
             final SandboxSupervisor supervisor,
-            final Bookings bookings,
+            final BookingEnds bookings,
             final LongSupplier random) {
         this.registration = registration;
         this.verifier = verifier;

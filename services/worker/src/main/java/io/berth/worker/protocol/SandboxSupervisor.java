@@ -26,7 +26,7 @@ final class SandboxSupervisor {
     private final EventSender events;
     private final ResultStore results;
     private final HeldSandboxes table;
-    private final Bookings bookings;
+    private final BookingEnds bookings;
     private final LoadTracker load;
     private final DeadlineList deadlines = new DeadlineList();
     private int runningCount;
@@ -39,7 +39,7 @@ final class SandboxSupervisor {
             final EventSender events,
             final ResultStore results,
             final HeldSandboxes table,
-            final Bookings bookings,
+            final BookingEnds bookings,
             final LoadTracker load) {
         this.load = load;
         this.registration = registration;

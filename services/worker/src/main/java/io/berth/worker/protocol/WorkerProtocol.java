@@ -47,7 +47,7 @@ public final class WorkerProtocol implements SandboxListener {
     private final LoadTracker load = new LoadTracker(table);
     private final PulseSender pulses;
     private final UseSender use;
-    private final Bookings bookings;
+    private final BookingEnds bookings;
     private final SandboxSupervisor supervisor;
     private final RunAdmission admission;
     private final CallerMessages callers;
@@ -98,7 +98,7 @@ public final class WorkerProtocol implements SandboxListener {
         results = new ResultStore(registration, runtime, random, load);
         use = new UseSender(registration);
         pulses = new PulseSender(registration, load, use);
-        bookings = new Bookings(registration, events, table, use, load);
+        bookings = new BookingEnds(registration, events, table, use, load);
         supervisor =
                 new SandboxSupervisor(
                         registration, runtime, events, results, table, bookings, load);

@@ -118,7 +118,7 @@ final class Bootstraps {
     /**
      * Sets the variables by which the bootstraps for Python and Node adapt, and which they remove.
      */
-    static void describeFunction(final Site site) {
+    static void describeFunction(final SandboxDraft site) {
         if (site.isLegacy()) {
             site.environment.put("_BERTH_LEGACY", "1");
         }

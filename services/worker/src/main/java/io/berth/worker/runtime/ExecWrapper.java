@@ -11,7 +11,7 @@ final class ExecWrapper {
     private ExecWrapper() {}
 
     /** Returns the wrapper as the start of a command, or an empty list to run without one. */
-    static List<String> of(final Site site) throws IOException, NoEntryPoint {
+    static List<String> of(final SandboxDraft site) throws IOException, NoEntryPoint {
         final String named = site.given(RuntimeChoice.WRAPPER).strip();
         if (named.isEmpty()) {
             return List.of();

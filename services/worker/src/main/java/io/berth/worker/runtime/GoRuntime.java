@@ -18,7 +18,7 @@ final class GoRuntime {
     /** The executables that passed the check, so that only a first start reads them. */
     private final Set<Path> checked = ConcurrentHashMap.newKeySet();
 
-    List<String> command(final Site site) throws IOException, NoEntryPoint {
+    List<String> command(final SandboxDraft site) throws IOException, NoEntryPoint {
         final String handler = site.manifest.handler();
         final Path file = site.locate(handler);
         if (file == null || !file.startsWith(site.code) || !Files.isRegularFile(file)) {

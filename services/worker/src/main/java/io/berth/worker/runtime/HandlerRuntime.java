@@ -16,7 +16,7 @@ final class HandlerRuntime extends JavaRuntime {
     }
 
     @Override
-    public List<String> command(final Site site, final Interpreter interpreter) {
+    public List<String> command(final SandboxDraft site, final Interpreter interpreter) {
         final List<String> command = jvm(site, interpreter);
         command.addAll(
                 List.of(
@@ -34,7 +34,7 @@ final class HandlerRuntime extends JavaRuntime {
     /** A handler's code is on the class path, which a running JVM cannot change. */
     @Override
     public SpareCommand spare(
-            final Site site, final Interpreter interpreter, final List<String> command) {
+            final SandboxDraft site, final Interpreter interpreter, final List<String> command) {
         return null;
     }
 }

@@ -70,7 +70,7 @@ final class JavaArchives {
      * @param hasOwnLoader whether the client loads the function, which is not on the class path.
      */
     static List<String> options(
-            final Site site, final Interpreter java, final boolean hasOwnLoader) {
+            final SandboxDraft site, final Interpreter java, final boolean hasOwnLoader) {
         if (ofJdk(java) == null || !hasHarmlessOptions(site)) {
             return List.of();
         }
@@ -85,29 +85,29 @@ final class JavaArchives {
     }
 
     /** Returns whether a command uses an archive that was made for its function. */
-    static boolean usesOwn(final Site site, final List<String> command) {
+    static boolean usesOwn(final SandboxDraft site, final List<String> command) {
         return command.stream()
                 .filter(option -> option.startsWith("-XX:SharedArchiveFile="))
                 .anyMatch(option -> !option.equals(clientOption(site)));
     }
 
-    private static String clientOption(final Site site) {
+    private static String clientOption(final SandboxDraft site) {
         return "-XX:SharedArchiveFile=" + site.runtimeRoot + "/" + OF_CLIENT;
     }
 
-    private static boolean hasHarmlessOptions(final Site site) {
+    private static boolean hasHarmlessOptions(final SandboxDraft site) {
         return Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
                 .flatMap(variable -> Stream.of(site.given(variable).split("\\s+")))
                 .allMatch(HARMLESS.asMatchPredicate());
     }
 
-    private static boolean isLarge(final Site site) {
+    private static boolean isLarge(final SandboxDraft site) {
         final long ofLayers =
                 site.manifest.options().layers().stream().mapToLong(Layer::archiveBytes).sum();
         return site.manifest.archiveBytes() + ofLayers >= MIN_ZIP_BYTES;
     }
 
-    private static String findOwn(final Site site, final Interpreter java) {
+    private static String findOwn(final SandboxDraft site, final Interpreter java) {
         final List<String> command = maker(java, site.runtimeRoot);
         command.addAll(List.of(".", "lib"));
         command.addAll(site.inLayers(List.of("java/lib")));

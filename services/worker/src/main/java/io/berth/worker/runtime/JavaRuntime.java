@@ -153,7 +153,7 @@ class JavaRuntime implements ManagedRuntime {
     }
 
     @Override
-    public List<String> command(final Site site, final Interpreter interpreter)
+    public List<String> command(final SandboxDraft site, final Interpreter interpreter)
             throws NoEntryPoint {
         final String className = site.manifest.handler().split("::", 2)[0];
         final boolean isWrapped = !site.given(RuntimeChoice.WRAPPER).isBlank();
@@ -184,7 +184,7 @@ class JavaRuntime implements ManagedRuntime {
      */
     @Override
     public SpareCommand spare(
-            final Site site, final Interpreter interpreter, final List<String> command) {
+            final SandboxDraft site, final Interpreter interpreter, final List<String> command) {
         if (release(interpreter) < CLibrary.RELEASE
                 || !command.contains(site.runtimeRoot + "/*")
                 || JavaArchives.usesOwn(site, command)) {
@@ -228,7 +228,7 @@ class JavaRuntime implements ManagedRuntime {
      * If there are other jars, everything goes on the class path, so that all classes see each
      * other and the function's come first.
      */
-    private static boolean needsClassPath(final Site site) {
+    private static boolean needsClassPath(final SandboxDraft site) {
         return !site.inDefaultLayer(List.of("java/lib")).isEmpty()
                 || site.layers != null && !site.isIsolated()
                 || HostPrograms.list(site.code).stream()
@@ -237,7 +237,7 @@ class JavaRuntime implements ManagedRuntime {
     }
 
     /** Returns the class path of the code's classes and {@code lib}, and of the layers. */
-    static String libraries(final Site site) {
+    static String libraries(final SandboxDraft site) {
         final StringBuilder path = new StringBuilder(".:lib/*");
         site.inLayers(List.of("java/lib"))
                 .forEach(jars -> path.append(':').append(jars).append("/*"));
@@ -247,7 +247,7 @@ class JavaRuntime implements ManagedRuntime {
     }
 
     /** Returns the start of the command, without options that the function sets itself. */
-    static List<String> jvm(final Site site, final Interpreter interpreter) {
+    static List<String> jvm(final SandboxDraft site, final Interpreter interpreter) {
         final String java = interpreter.program().toString();
         final String tmp = site.given("TMPDIR");
         // The JVM ignores TMPDIR. Without namespaces only the launcher knows it, so a shell reads

@@ -74,7 +74,8 @@ final class LambdaEnvironment {
      * @param programs the directories of the interpreter's executables.
      * @param libraries the directories of the interpreter's shared libraries.
      */
-    static void fill(final Site site, final List<String> programs, final List<String> libraries) {
+    static void fill(
+            final SandboxDraft site, final List<String> programs, final List<String> libraries) {
         final Map<String, String> all = site.environment;
         if (!site.isLegacy()) {
             addDummyToken(site);
@@ -98,7 +99,7 @@ final class LambdaEnvironment {
     }
 
     /** A dummy token would invalidate a function's own key. */
-    private static void addDummyToken(final Site site) {
+    private static void addDummyToken(final SandboxDraft site) {
         final Map<String, String> all = site.environment;
         if (all.containsKey(KEY_ID) || all.containsKey(SECRET)) {
             return;
@@ -111,7 +112,7 @@ final class LambdaEnvironment {
         }
     }
 
-    private static void identify(final Site site) {
+    private static void identify(final SandboxDraft site) {
         final Map<String, String> all = site.environment;
         final SandboxSpec spec = site.spec;
         final LogSettings logging = site.manifest.options().logging();
@@ -149,7 +150,8 @@ final class LambdaEnvironment {
     }
 
     /** The system's come before the code's, or a bundled C library would break the shell. */
-    private static List<String> libraries(final Site site, final List<String> ofInterpreter) {
+    private static List<String> libraries(
+            final SandboxDraft site, final List<String> ofInterpreter) {
         return Stream.of(
                         ofInterpreter,
                         SYSTEM_LIBRARIES,
@@ -158,7 +160,7 @@ final class LambdaEnvironment {
                 .toList();
     }
 
-    private static List<String> legacyLibraries(final Site site) {
+    private static List<String> legacyLibraries(final SandboxDraft site) {
         final Path lib = site.code.resolve("lib");
         if (!site.environment.containsKey("LD_LIBRARY_PATH")
                 && HostPrograms.list(lib).stream()

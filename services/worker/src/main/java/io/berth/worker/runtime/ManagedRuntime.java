@@ -48,7 +48,8 @@ interface ManagedRuntime {
     void writeBootstrap(Interpreter interpreter, Path directory) throws IOException;
 
     /** Returns the command, and adds the runtime's variables to the site's environment. */
-    List<String> command(Site site, Interpreter interpreter) throws IOException, NoEntryPoint;
+    List<String> command(SandboxDraft site, Interpreter interpreter)
+            throws IOException, NoEntryPoint;
 
     /**
      * Returns how to start a spare sandbox that can later take this function, or null if none can.
@@ -56,7 +57,7 @@ interface ManagedRuntime {
      * @param command the result of {@link #command}.
      */
     default SpareCommand spare(
-            final Site site, final Interpreter interpreter, final List<String> command) {
+            final SandboxDraft site, final Interpreter interpreter, final List<String> command) {
         return null;
     }
 

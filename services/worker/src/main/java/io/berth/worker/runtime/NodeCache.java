@@ -36,7 +36,7 @@ final class NodeCache {
      *
      * @param node the interpreter and its options. V8 accepts only code made with the same ones.
      */
-    static void attach(final Site site, final List<String> node) {
+    static void attach(final SandboxDraft site, final List<String> node) {
         if (site.isLegacy() || zipBytes(site) < MIN_ZIP_BYTES || !hasPlainLoader(site)) {
             return;
         }
@@ -59,13 +59,13 @@ final class NodeCache {
         }
     }
 
-    private static long zipBytes(final Site site) {
+    private static long zipBytes(final SandboxDraft site) {
         return site.manifest.archiveBytes()
                 + site.manifest.options().layers().stream().mapToLong(Layer::archiveBytes).sum();
     }
 
     /** An agent that patches the loader before the bootstrap does would not see cached modules. */
-    private static boolean hasPlainLoader(final Site site) {
+    private static boolean hasPlainLoader(final SandboxDraft site) {
         return OF_LOADER.stream().allMatch(variable -> site.given(variable).isBlank())
                 && Stream.of(site.given("NODE_OPTIONS").split("\\s+"))
                         .allMatch(HARMLESS_OPTION.asMatchPredicate());

@@ -10,7 +10,7 @@ import java.util.List;
 final class ProvidedRuntime {
     private ProvidedRuntime() {}
 
-    static List<String> command(final Site site) throws IOException, NoEntryPoint {
+    static List<String> command(final SandboxDraft site) throws IOException, NoEntryPoint {
         final Path own = site.code.resolve(Archive.BOOTSTRAP);
         final Path file =
                 Files.isRegularFile(own) || site.layers == null

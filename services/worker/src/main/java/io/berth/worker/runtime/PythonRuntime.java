@@ -85,7 +85,7 @@ final class PythonRuntime implements ManagedRuntime {
     }
 
     @Override
-    public List<String> command(final Site site, final Interpreter interpreter) {
+    public List<String> command(final SandboxDraft site, final Interpreter interpreter) {
         final List<String> ofLayer =
                 Stream.concat(
                                 site.versions(interpreter).stream()
@@ -100,7 +100,7 @@ final class PythonRuntime implements ManagedRuntime {
 
     @Override
     public SpareCommand spare(
-            final Site site, final Interpreter interpreter, final List<String> command) {
+            final SandboxDraft site, final Interpreter interpreter, final List<String> command) {
         return new SpareCommand(command, Map.of());
     }
 

@@ -76,7 +76,7 @@ final class RubyRuntime implements ManagedRuntime {
     }
 
     @Override
-    public List<String> command(final Site site, final Interpreter interpreter) {
+    public List<String> command(final SandboxDraft site, final Interpreter interpreter) {
         final List<String> versions = site.versions(interpreter);
         final List<String> gems = versions.stream().map(one -> "ruby/gems/" + one + ".0").toList();
         site.searchPath(

@@ -61,7 +61,8 @@ public final class Runtimes {
         final Path bootstrap = own == null ? null : own.bootstrap;
         final String version = own == null ? "" : interpreter.version();
         final Path defaultLayer = settings.defaultLayers().find(runtime, version).orElse(null);
-        final Site site = new Site(spec, code, launcher, bootstrap, defaultLayer, notes);
+        final SandboxDraft site =
+                new SandboxDraft(spec, code, launcher, bootstrap, defaultLayer, notes);
         final String mismatch = mismatch(code.manifest(), version);
         if (!mismatch.isEmpty() && !site.isLegacy()) {
             notes.accept("warning: " + mismatch);
@@ -90,14 +91,14 @@ public final class Runtimes {
                 guest, spec.withMismatch(mismatch), interpreter, site.derived.missing(), spare);
     }
 
-    private List<String> ofProgram(final Site site) throws IOException, NoEntryPoint {
+    private List<String> ofProgram(final SandboxDraft site) throws IOException, NoEntryPoint {
         LambdaEnvironment.fill(site, List.of(), List.of());
         return site.manifest.runtime() == FunctionRuntime.GO
                 ? go.command(site)
                 : ProvidedRuntime.command(site);
     }
 
-    private static List<String> ofInterpreter(final Site site, final Installed own)
+    private static List<String> ofInterpreter(final SandboxDraft site, final Installed own)
             throws IOException, NoEntryPoint {
         final FunctionRuntime runtime = site.manifest.runtime();
         final Interpreter interpreter = own.interpreter;

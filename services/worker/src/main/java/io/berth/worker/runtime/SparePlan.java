@@ -31,7 +31,8 @@ public record SparePlan(SpareKind kind, Map<String, String> extras) {
     private static final Map<Path, String> LINKED = new ConcurrentHashMap<>();
 
     /** Returns null if the function's own settings act when its process starts. */
-    static SparePlan of(final Site site, final Interpreter interpreter, final GuestSpec guest) {
+    static SparePlan of(
+            final SandboxDraft site, final Interpreter interpreter, final GuestSpec guest) {
         final ManagedRuntime runtime = ManagedRuntime.of(site.manifest.runtime());
         if (!site.isIsolated()
                 || !site.given(RuntimeChoice.WRAPPER).isBlank()
@@ -75,7 +76,7 @@ public record SparePlan(SpareKind kind, Map<String, String> extras) {
     /**
      * Returns whether the function brings a library that the interpreter could load at its start.
      */
-    private static boolean hasStartLibrary(final Site site, final Interpreter interpreter) {
+    private static boolean hasStartLibrary(final SandboxDraft site, final Interpreter interpreter) {
         final List<String> libraries = new ArrayList<>();
         addLibraries(site.code, libraries);
         addLibraries(site.code.resolve("lib"), libraries);

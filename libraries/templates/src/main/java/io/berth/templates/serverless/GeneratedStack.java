@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The resources that the framework would generate, and the template with the file's own. */
-final class Stack {
+final class GeneratedStack {
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{(\\w++)[.}]");
 
     /** The types of the resources that the framework generates but Berth has no use for. */
@@ -29,7 +29,7 @@ final class Stack {
     private final Set<String> apiParts = new HashSet<>();
     private final Findings findings;
 
-    Stack(final Findings findings) {
+    GeneratedStack(final Findings findings) {
         this.findings = findings;
     }
 

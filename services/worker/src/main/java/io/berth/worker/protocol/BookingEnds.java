@@ -12,7 +12,7 @@ import java.util.ArrayList;
  * Decides when bookings end and issues the final event ("last word") for each (rules 47 and 48). A
  * booking never ends during a run.
  */
-final class Bookings {
+final class BookingEnds {
     /** How long a recalled booking waits for its first run. */
     private static final long IDLE_NS = BookingMark.idleLimitNs(0);
 
@@ -38,7 +38,7 @@ final class Bookings {
     private final DeadlineList recalls = new DeadlineList();
     private long lookedNs;
 
-    Bookings(
+    BookingEnds(
             final Registration registration,
             final EventSender events,
             final HeldSandboxes table,

@@ -6,7 +6,7 @@ import org.agrona.collections.Long2LongCounterMap;
  * Divides a memory budget between functions. A function gets more only while it holds no more than
  * is free, so the first can take about half, and the next half of the rest.
  */
-final class Shares {
+final class MemoryShares {
     private final Long2LongCounterMap byFunction = new Long2LongCounterMap(0);
     private long total;
 

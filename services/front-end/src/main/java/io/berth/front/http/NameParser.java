@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * Reads function names from requests. The access key determines the tenant, whatever an ARN says.
  */
-public final class FunctionNames {
+public final class NameParser {
     /** This pattern and the next match Lambda's API exactly, because error messages quote them. */
     private static final Pattern NAME =
             Pattern.compile(
@@ -24,7 +24,7 @@ public final class FunctionNames {
     private static final int MAX_NAME = 256;
     private static final int MAX_QUALIFIER = 128;
 
-    private FunctionNames() {}
+    private NameParser() {}
 
     /** Parses the request's {@code name} path parameter and {@code Qualifier} query parameter. */
     public static FunctionName of(final Request request) {

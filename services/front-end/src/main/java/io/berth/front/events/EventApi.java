@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** All routes that need the event store, except Invoke. */
-public final class EventRoutes implements MappingTags {
+public final class EventApi implements MappingTags {
     private final EventClient store;
     private final InvokeConfigRoutes configs;
     private final MappingRoutes mappings;
 
     /** {@code exists} asks the cluster for a function, version or alias; it may block. */
-    public EventRoutes(final EventClient store, final Predicate<FunctionName> exists) {
+    public EventApi(final EventClient store, final Predicate<FunctionName> exists) {
         this.store = store;
         configs = new InvokeConfigRoutes(store, exists);
         mappings = new MappingRoutes(store.sources());

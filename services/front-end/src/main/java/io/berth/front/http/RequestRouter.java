@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Authenticates requests, passes them to their routes, and turns any failure into a response. */
-final class Dispatcher {
+final class RequestRouter {
     /** Larger bodies are hashed and parsed in a thread pool, so as not to stall the event loop. */
     private static final int LARGE_BODY = 128 << 10;
 
@@ -24,7 +24,7 @@ final class Dispatcher {
     private boolean requiresTls;
     private AccessLog accessLog;
 
-    Dispatcher(final Routes routes, final Authenticator gate, final Consumer<String> log) {
+    RequestRouter(final Routes routes, final Authenticator gate, final Consumer<String> log) {
         this.routes = routes;
         this.gate = gate;
         this.log = log;
@@ -142,7 +142,7 @@ final class Dispatcher {
             return request.body().length > LARGE_BODY
                     ? CompletableFuture.completedFuture(request)
                             .thenComposeAsync(
-                                    Dispatcher::handle, forLarge.of(request.chargedTenant()))
+                                    RequestRouter::handle, forLarge.of(request.chargedTenant()))
                     : handle(request);
         } catch (final RuntimeException ex) {
             return CompletableFuture.failedFuture(ex);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * The directories and environment of one sandbox while its start is prepared. A {@link Path} is on
  * the host, and a directory given as text is as the function sees it.
  */
-final class Site {
+final class SandboxDraft {
     private static final String TASK = "/var/task";
     private static final String OPT = "/opt";
 
@@ -57,7 +57,7 @@ final class Site {
     /**
      * @param bootstrap the directory of Berth's bootstrap, or null if the function has its own.
      */
-    Site(
+    SandboxDraft(
             final SandboxSpec spec,
             final CodeCache.Code code,
             final Launcher launcher,

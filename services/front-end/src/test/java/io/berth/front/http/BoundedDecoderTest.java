@@ -8,12 +8,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
-class RequestDecoderTest {
+class BoundedDecoderTest {
     @Test
     void shouldCloseAConnectionThatDeliversMuchWhileReadingIsPaused() {
-        final EmbeddedChannel channel = new EmbeddedChannel(new RequestDecoder());
+        final EmbeddedChannel channel = new EmbeddedChannel(new BoundedDecoder());
         final String request =
-                Peer.request("POST /", "x".repeat(RequestDecoder.MAX_UNASKED_BYTES / 2));
+                Peer.request("POST /", "x".repeat(BoundedDecoder.MAX_UNASKED_BYTES / 2));
 
         for (final boolean isReading : new boolean[] {true, true, true, false, true, false}) {
             channel.config().setAutoRead(isReading);

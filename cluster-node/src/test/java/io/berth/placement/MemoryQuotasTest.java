@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Rule 61. */
-class TenantQuotasTest {
+class MemoryQuotasTest {
     private final TenantCluster cluster = new TenantCluster(FeatureLevel.NEWEST);
     private long first;
     private long second;

@@ -16,10 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class DownloadsTest implements CodeSource {
+class CodeDownloadsTest implements CodeSource {
     private static final byte[] ZIP = {1, 2, 3};
 
-    private final Downloads downloads = new Downloads(this);
+    private final CodeDownloads downloads = new CodeDownloads(this);
     private final List<Chunks> opened = new ArrayList<>();
 
     @Override
@@ -52,7 +52,7 @@ class DownloadsTest implements CodeSource {
     @Test
     void shouldHoldFewFilesAndGetEachPlaceBackOnce() throws IOException {
         assertThrows(IOException.class, () -> downloads.open("shop", ""));
-        assertRoomFor(Downloads.MOST);
+        assertRoomFor(CodeDownloads.MOST);
         assertArrayEquals(ZIP, opened.get(0).next().join());
         assertNull(opened.get(0).next().join());
         assertRoomFor(1);

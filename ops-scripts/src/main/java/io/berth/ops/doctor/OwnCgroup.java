@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Reads the limits of this process's cgroup (v1 or v2). */
-final class Cgroup {
+final class OwnCgroup {
     private static final String ROOT = "/sys/fs/cgroup";
     private static final long UNLIMITED = 1L << 60;
 
@@ -12,13 +12,13 @@ final class Cgroup {
     private final String path;
     private final boolean unified;
 
-    private Cgroup(final Host host, final String path, final boolean unified) {
+    private OwnCgroup(final Host host, final String path, final boolean unified) {
         this.host = host;
         this.path = path;
         this.unified = unified;
     }
 
-    static Cgroup of(final Host host) {
+    static OwnCgroup of(final Host host) {
         final boolean unified = host.exists(ROOT + "/cgroup.controllers");
         String path = "";
         for (final String line : host.lines("/proc/self/cgroup")) {
@@ -26,7 +26,7 @@ final class Cgroup {
                 path = line.substring(3);
             }
         }
-        return new Cgroup(host, path.equals("/") ? "" : path, unified);
+        return new OwnCgroup(host, path.equals("/") ? "" : path, unified);
     }
 
     String path() {

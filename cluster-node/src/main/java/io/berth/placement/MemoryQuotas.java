@@ -12,7 +12,7 @@ import io.berth.placement.state.TenantTable;
  * until idle sandboxes of the tenant's other functions have been stopped. The code quota is only
  * stored here; the nodes' code stores enforce it.
  */
-final class TenantQuotas {
+final class MemoryQuotas {
     /** Maximum number of idle sandboxes examined for one function per log entry. */
     private static final int MAX_LOOKED_AT = 32;
 
@@ -25,7 +25,7 @@ final class TenantQuotas {
     private final FunctionTable functions;
     private final IndexList idleFunctions;
 
-    TenantQuotas(final PlacementCore core) {
+    MemoryQuotas(final PlacementCore core) {
         this.core = core;
         this.state = core.state;
         this.tenants = state.tenants;

@@ -5,12 +5,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Parses the comparisons that JSON and space-delimited filter patterns have in common. */
-final class Conditions {
+final class Comparisons {
     private static final int MAX_DEPTH = 32;
     private static final Pattern NUMBER =
             Pattern.compile("[+-]?(\\d{1,64}(\\.\\d{0,64})?|\\.\\d{1,64})([eE][+-]?\\d{1,3})?");
 
-    private Conditions() {}
+    private Comparisons() {}
 
     /**
      * Reads conditions that are joined by {@code &&} and {@code ||}, and grouped by parentheses.

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** An HTTP method and path pattern, with its handler and access rules. */
-public final class Route {
+public final class Endpoint {
     static final String LAMBDA = "lambda";
     static final String TARGET = "X-Amz-Target";
 
@@ -37,7 +37,7 @@ public final class Route {
     private Predicate<Request> target;
     private Function<LambdaError, Response> errors = LambdaError::response;
 
-    Route(final String method, final String path, final Routes.Handler handler) {
+    Endpoint(final String method, final String path, final Routes.Handler handler) {
         this.method = method;
         this.handler = handler;
         hasRest = path.endsWith("/" + ANY);
@@ -53,25 +53,25 @@ public final class Route {
     }
 
     /** Sets the maximum size of a request body. The default is 1 MiB. */
-    public Route maxBody(final int bytes) {
+    public Endpoint maxBody(final int bytes) {
         maxBody = bytes;
         return this;
     }
 
     /** Replaces the error for a body above the maximum size. */
-    public Route whenTooLarge(final Supplier<LambdaError> error) {
+    public Endpoint whenTooLarge(final Supplier<LambdaError> error) {
         tooLarge = error;
         return this;
     }
 
     /** Makes the route usable without a key, unless its handler calls {@link Request#caller}. */
-    public Route open() {
+    public Endpoint open() {
         isOpen = true;
         return this;
     }
 
     /** Allows plain HTTP even if the server has TLS. Only for routes that carry no secrets. */
-    public Route allowsPlainText() {
+    public Endpoint allowsPlainText() {
         needsTls = false;
         return this;
     }
@@ -81,19 +81,19 @@ public final class Route {
     }
 
     /** Accepts a web console ticket as an alternative to a signature. */
-    public Route forPage() {
+    public Endpoint forPage() {
         isForPage = true;
         return this;
     }
 
     /** Marks the route as an invocation: unexpected failures get a status SDKs do not retry. */
-    public Route runsFunction() {
+    public Endpoint runsFunction() {
         runsFunction = true;
         return this;
     }
 
     /** Accepts keys that may only invoke, although the route runs no function. */
-    public Route allowsInvokeOnlyKeys() {
+    public Endpoint allowsInvokeOnlyKeys() {
         allowsInvokeOnlyKeys = true;
         return this;
     }
@@ -103,7 +103,7 @@ public final class Route {
     }
 
     /** Sets the service that signatures must name. The default is {@code lambda}. */
-    public Route signedFor(final String signingName) {
+    public Endpoint signedFor(final String signingName) {
         service = signingName;
         return this;
     }
@@ -111,12 +111,12 @@ public final class Route {
     /**
      * Restricts the route to one operation of AWS's JSON protocol, named in {@code X-Amz-Target}.
      */
-    public Route forTarget(final String operation) {
+    public Endpoint forTarget(final String operation) {
         return forTarget(request -> operation.equals(request.header(TARGET)));
     }
 
     /** Restricts the route to the requests whose headers or query select it. */
-    public Route forTarget(final Predicate<Request> selector) {
+    public Endpoint forTarget(final Predicate<Request> selector) {
         target = selector;
         return this;
     }
@@ -130,7 +130,7 @@ public final class Route {
     }
 
     /** Sets how errors are sent, including those of authentication. The default is Lambda's way. */
-    public Route errorsAs(final Function<LambdaError, Response> format) {
+    public Endpoint errorsAs(final Function<LambdaError, Response> format) {
         errors = format;
         return this;
     }
@@ -144,18 +144,18 @@ public final class Route {
     }
 
     /** Sets a check that rejects a request, or determines its tenant, before the body is read. */
-    public Route admittedBy(final Routes.Admission check) {
+    public Endpoint admittedBy(final Routes.Admission check) {
         admission = check;
         return this;
     }
 
     /** Marks the route that takes the requests which match no other. */
-    Route forUnknown() {
+    Endpoint forUnknown() {
         isKnown = false;
         return this;
     }
 
-    Route forHosts() {
+    Endpoint forHosts() {
         isForHosts = true;
         return this;
     }

@@ -1,18 +1,18 @@
 package io.berth.worker.extension;
 
 /** The response to a request that is not served, with Lambda's HTTP status and error type. */
-public final class Refusal extends Exception {
+public final class ApiError extends Exception {
     private final int status;
     private final String type;
 
-    Refusal(final int status, final String type, final String message) {
+    ApiError(final int status, final String type, final String message) {
         super(message, null, false, false);
         this.status = status;
         this.type = type;
     }
 
-    static Refusal forbidden(final String type, final String message) {
-        return new Refusal(403, type, message);
+    static ApiError forbidden(final String type, final String message) {
+        return new ApiError(403, type, message);
     }
 
     public int status() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Writes the properties files of a local cluster's processes. Addresses and directories are always
  * written. A stored setting is replaced only if it was given explicitly.
  */
-public final class ProcessSettings {
+public final class LocalSettings {
     static final String PROFILE = "berth.profile";
     static final String FAILOVER_PROFILE = "berth.failover.profile";
     static final String WORKER_MEMORY = "berth.worker.memory.mb";
@@ -36,7 +36,7 @@ public final class ProcessSettings {
     private final Map<Path, Map<String, String>> files = new LinkedHashMap<>();
     private final TreeSet<String> changes = new TreeSet<>();
 
-    public ProcessSettings(
+    public LocalSettings(
             final LocalCluster cluster,
             final ClusterDescription description,
             final LocalClusterContext context)

@@ -7,7 +7,7 @@ import io.berth.events.state.RunResult;
 import java.util.function.Consumer;
 
 /** The placement cluster, as the dispatcher uses it. No method blocks. */
-public interface Functions {
+public interface Callees {
     /** Returns the function's recent limits, or null while they are being fetched. */
     FunctionCapacity capacity(Target target);
 

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http.HttpRequestDecoder;
  * Decodes a connection's requests and limits the input buffered while reading is paused. When a
  * client half-closes, the epoll transport reads all pending data, which must not fill the heap.
  */
-final class RequestDecoder extends HttpRequestDecoder {
+final class BoundedDecoder extends HttpRequestDecoder {
     private static final int MAX_LINE = 8 << 10;
     private static final int MAX_HEADERS = 16 << 10;
 
@@ -19,7 +19,7 @@ final class RequestDecoder extends HttpRequestDecoder {
 
     private int unaskedBytes;
 
-    RequestDecoder() {
+    BoundedDecoder() {
         super(
                 new HttpDecoderConfig()
                         .setMaxInitialLineLength(MAX_LINE)

@@ -16,7 +16,7 @@ import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 
 /** Validates and dispatches the messages that workers send to the client. */
-final class WorkerMessages {
+final class WorkerInbox {
     private final ClientCore core;
     private final ResponseHandler responses;
     private final StructureCheck structure = StructureCheck.payload();
@@ -32,7 +32,7 @@ final class WorkerMessages {
     private final CreditDecoder credit = new CreditDecoder();
     private final Crc32c crc = new Crc32c();
 
-    WorkerMessages(final ClientCore core, final ResponseHandler responses) {
+    WorkerInbox(final ClientCore core, final ResponseHandler responses) {
         this.core = core;
         this.responses = responses;
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Translates the {@code cors} of function URLs and HTTP APIs, with the framework's defaults. */
-final class CorsSettings {
+final class ServiceCors {
     private static final List<String> URL_HEADERS =
             List.of(
                     "Content-Type",
@@ -18,7 +18,7 @@ final class CorsSettings {
     static final List<String> API_HEADERS =
             Stream.concat(URL_HEADERS.stream(), Stream.of("X-Amz-User-Agent")).toList();
 
-    private CorsSettings() {}
+    private ServiceCors() {}
 
     /** Returns the methods that a route's method stands for. */
     static List<String> methodsOf(final String method) {

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 
 /** Streams code zips to HTTP clients, each through an unlinked temporary file. Thread-safe. */
-final class Downloads {
+final class CodeDownloads {
     /** The limit on concurrent downloads, each of which uses disk space while its client reads. */
     static final int MOST = 8;
 
@@ -24,7 +24,7 @@ final class Downloads {
     private final CodeSource nodes;
     private final TenantShares shares = new TenantShares(MOST);
 
-    Downloads(final CodeSource nodes) {
+    CodeDownloads(final CodeSource nodes) {
         this.nodes = nodes;
     }
 

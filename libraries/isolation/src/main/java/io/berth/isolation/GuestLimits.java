@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Enforces one guest's limits on memory, processes and CPU share. */
-interface Limits {
+interface GuestLimits {
     /** The maximum number of processes and threads in a guest, as in Lambda. */
     int MAX_TASKS = 1_024;
 
     /** Creates the limits of each guest. */
     interface Factory {
-        Limits create(String name) throws IOException;
+        GuestLimits create(String name) throws IOException;
     }
 
     /** Returns commands by which a shell puts itself and its children under these limits. */

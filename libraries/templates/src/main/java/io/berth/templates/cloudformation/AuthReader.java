@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Reads the definitions of authorizers. Whatever is not fully understood becomes a closed one. */
-final class Authorizers {
+final class AuthReader {
 
     static final Authorizer API_KEY = new Authorizer.Closed("an API key");
     static final Authorizer SCOPES = new Authorizer.Closed("authorization scopes");
@@ -26,7 +26,7 @@ final class Authorizers {
     private final Stack stack;
     private final Api api;
 
-    Authorizers(final Stack stack, final Api api) {
+    AuthReader(final Stack stack, final Api api) {
         this.stack = stack;
         this.api = api;
     }
