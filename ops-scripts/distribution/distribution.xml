@@ -76,6 +76,7 @@
         <exclude>org.apache.commons:commons-math3</exclude>
         <exclude>org.hdrhistogram:*</exclude>
         <exclude>org.knowm.xchart:*</exclude>
+        <exclude>com.fasterxml.jackson.dataformat:jackson-dataformat-csv</exclude>
         <exclude>de.erichseifert.vectorgraphics2d:*</exclude>
       </excludes>
       <fileMode>0644</fileMode>
@@ -97,6 +98,7 @@
         <include>org.apache.commons:commons-math3</include>
         <include>org.hdrhistogram:*</include>
         <include>org.knowm.xchart:*</include>
+        <include>com.fasterxml.jackson.dataformat:jackson-dataformat-csv</include>
         <include>de.erichseifert.vectorgraphics2d:*</include>
       </includes>
       <fileMode>0644</fileMode>

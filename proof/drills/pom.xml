@@ -22,5 +22,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>benchmarks</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId></dependency>
+    <!-- Reads the quoted cells of traces. -->
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
   </dependencies>
 </project>

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.berth.code.Manifest;
 import io.berth.control.Sha256;
 import io.berth.json.Json;
@@ -14,12 +16,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -39,16 +38,21 @@ public final class SiteCatalog {
 
     private static final String SECTION = "sites";
     private static final String FILE = "archive";
-    private static final int MAX_CACHED = 4_096;
     private static final int MAX_CACHED_BYTES = 16 << 20;
 
     private final TenantStorage storage;
     private final TenantDocuments documents;
 
     /** Parsed sites by digest and tenant. The files are immutable. */
-    private final Map<String, Optional<Site>> cached = new ConcurrentHashMap<>();
+    private final Cache<String, Parsed> cached =
+            Caffeine.newBuilder()
+                    .executor(Runnable::run)
+                    .maximumWeight(MAX_CACHED_BYTES)
+                    .weigher((String key, Parsed file) -> Math.max(4_096, file.bytes))
+                    .build();
 
-    private final AtomicLong cachedBytes = new AtomicLong();
+    /** The site is null if the file is invalid. */
+    private record Parsed(Site site, int bytes) {}
 
     public SiteCatalog(final TenantStorage storage) {
         this.storage = storage;
@@ -147,7 +151,7 @@ public final class SiteCatalog {
         for (final Map.Entry<String, JsonNode> entry :
                 section.propertyStream().limit(MAX_SITES).toList()) {
             final String digest = entry.getValue().path(FILE).asText();
-            final Site site = Sha256.isDigest(digest) ? load(tenant, digest).orElse(null) : null;
+            final Site site = Sha256.isDigest(digest) ? load(tenant, digest) : null;
             if (site != null && site.name().equals(entry.getKey())) {
                 routes += site.routes().size();
                 if (routes > MAX_ROUTES) {
@@ -159,22 +163,17 @@ public final class SiteCatalog {
         return sites;
     }
 
-    private Optional<Site> load(final String tenant, final String digest) throws IOException {
-        Optional<Site> site = cached.get(digest + tenant);
-        if (site == null) {
+    private Site load(final String tenant, final String digest) throws IOException {
+        Parsed file = cached.getIfPresent(digest + tenant);
+        if (file == null) {
             final byte[] bytes = storage.get(tenant, digest);
             try {
-                site = Optional.of(SiteJson.parse(Json.objectOf(bytes)));
+                file = new Parsed(SiteJson.parse(Json.objectOf(bytes)), bytes.length);
             } catch (final IllegalArgumentException ex) {
-                site = Optional.empty();
+                file = new Parsed(null, 0);
             }
-            if (cachedBytes.addAndGet(bytes.length) > MAX_CACHED_BYTES
-                    || cached.size() >= MAX_CACHED) {
-                cached.clear();
-                cachedBytes.set(bytes.length);
-            }
-            cached.put(digest + tenant, site);
+            cached.put(digest + tenant, file);
         }
-        return site;
+        return file.site;
     }
 }

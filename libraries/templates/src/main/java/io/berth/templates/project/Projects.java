@@ -1,20 +1,20 @@
 package io.berth.templates.project;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.berth.routes.HostNames;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;
 import io.berth.templates.TemplateException;
 import io.berth.templates.document.Documents;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Knows where SAM, the CDK and the Serverless Framework keep their files in a project. */
@@ -26,11 +26,6 @@ final class Projects {
     private static final Path BUILT = Path.of(".aws-sam", "build", "template.yaml");
     private static final String CDK_SUFFIX = ".template.json";
     private static final String SAM_CONFIG = "samconfig.toml";
-    private static final Pattern SETTING =
-            Pattern.compile("(\\w+)\\s*=\\s*(?:[\"']([^\"']*)[\"'])?.*");
-
-    /** A key of {@code samconfig.toml}, whose value is empty unless it is simple text. */
-    private record Setting(Position position, String value) {}
 
     private Projects() {}
 
@@ -88,7 +83,7 @@ final class Projects {
     static String nameOf(final Path template) {
         final String file = template.getFileName().toString();
         final Path directory = directoryOf(template);
-        final Setting stack = samSettings(directory).get("stack_name");
+        final String stack = samSetting(directory, "stack_name").textValue();
         final String name;
         if (file.endsWith(CDK_SUFFIX)) {
             name = file.substring(0, file.length() - CDK_SUFFIX.length());
@@ -98,8 +93,8 @@ final class Projects {
                     Objects.toString(directory.getFileName(), "")
                             + '-'
                             + file.replaceFirst("\\.(ya?ml|json|template)$", "");
-        } else if (stack != null && !stack.value().isEmpty()) {
-            name = stack.value();
+        } else if (stack != null && !stack.isEmpty()) {
+            name = stack;
         } else {
             name = Objects.toString(directory.getFileName(), "");
         }
@@ -120,11 +115,10 @@ final class Projects {
                             "it is older than the template, so the sources are packed as they are: run `sam build` again",
                             true));
         }
-        final Setting overrides = samSettings(directoryOf(template)).get("parameter_overrides");
-        if (overrides != null) {
+        if (!samSetting(directoryOf(template), "parameter_overrides").isMissingNode()) {
             omissions.add(
                     new Omission(
-                            overrides.position(),
+                            positionOf(directoryOf(template), "parameter_overrides"),
                             "parameter_overrides",
                             "these values are for AWS: give those that apply here with --parameter",
                             true));
@@ -132,28 +126,41 @@ final class Projects {
         return omissions;
     }
 
-    /** Returns the keys that {@code sam deploy} reads in its default environment. */
-    private static Map<String, Setting> samSettings(final Path directory) {
+    /** Returns a setting that {@code sam deploy} reads in its default environment. */
+    private static JsonNode samSetting(final Path directory, final String key) {
         final Path file = directory.resolve(SAM_CONFIG);
-        final Map<String, Setting> settings = new HashMap<>();
-        final List<String> lines =
-                Files.isRegularFile(file) ? Documents.text(file).lines().toList() : List.of();
-        String table = "";
-        for (int i = 0; i < lines.size(); i++) {
-            final String line = lines.get(i).strip();
-            table = line.startsWith("[") ? line : table;
-            final Matcher matcher = SETTING.matcher(line);
-            if (!matcher.matches()) {
-                continue;
-            }
-            final Setting setting =
-                    new Setting(new Position(file, i + 1), Objects.toString(matcher.group(2), ""));
-            if (table.startsWith("[default.deploy.parameters]")) {
-                settings.put(matcher.group(1), setting);
-            } else if (table.startsWith("[default.global.parameters]")) {
-                settings.putIfAbsent(matcher.group(1), setting);
+        final JsonNode config =
+                Files.isRegularFile(file) ? parse(Documents.text(file)) : MissingNode.getInstance();
+        final JsonNode value = config.at("/default/deploy/parameters/" + key);
+        return value.isMissingNode() ? config.at("/default/global/parameters/" + key) : value;
+    }
+
+    /**
+     * Of a file with an error, only the table headings and the stack's name count, as in release
+     * 0.3.
+     */
+    private static JsonNode parse(final String text) {
+        final String known =
+                text.replaceAll("(?m)^(?!\\s*(\\[default|\\[\\w+\\.|stack_name)).*$", "");
+        for (final String attempt : List.of(text, known)) {
+            try {
+                return new TomlMapper().readTree(attempt);
+            } catch (final IOException ignored) {
+                // SAM reports the error itself.
             }
         }
-        return settings;
+        return MissingNode.getInstance();
+    }
+
+    private static Position positionOf(final Path directory, final String key) {
+        final Path file = directory.resolve(SAM_CONFIG);
+        return new Position(
+                file,
+                1
+                        + (int)
+                                Documents.text(file)
+                                        .lines()
+                                        .takeWhile(line -> !line.contains(key))
+                                        .count());
     }
 }

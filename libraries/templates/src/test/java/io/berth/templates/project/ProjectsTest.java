@@ -15,6 +15,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProjectsTest {
     private static final String BUILT = ".aws-sam/build/template.yaml";
@@ -93,5 +95,18 @@ class ProjectsTest {
     void shouldGiveEachTemplateOfOneDirectoryANameOfItsOwn() throws IOException {
         final Path other = write("billing.yaml", Plans.FUNCTION, 10);
         assertEquals("my-shop-billing", Templates.read(other, Plans.inputs(null)).name());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[default]\ndeploy.parameters.\"stack_name\" = 'orders'",
+                "\ufeff[default.global.parameters]\r\nstack_name = \"orders\"\r\n",
+                "[default.deploy.parameters]\nregion = unquoted\nstack_name = \"orders\""
+            })
+    void shouldFindTheNameInOtherFormsOfSamconfig(final String text) throws IOException {
+        write("template.yaml", Plans.FUNCTION, 10);
+        write("samconfig.toml", text, 10);
+        assertEquals("orders", read().name());
     }
 }

@@ -1,5 +1,10 @@
 package io.berth.proof.trace;
 
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.dataformat.csv.CsvMapper;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.berth.errors.Errors;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -8,10 +13,8 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +45,7 @@ final class CsvTable implements Closeable {
     private final BufferedReader reader;
     private final Map<String, Integer> columns = new LinkedHashMap<>();
     private final char separator;
+    private final ObjectReader parser;
 
     /** The header row's cells, without trailing empty cells. */
     private final String[] heading;
@@ -61,7 +65,12 @@ final class CsvTable implements Closeable {
                 throw new TraceException(file + ": row 1: column 1: no heading, the file is empty");
             }
             separator = separatorOf(first);
-            cells = split(first);
+            parser =
+                    new CsvMapper()
+                            .readerFor(String[].class)
+                            .with(CsvSchema.emptySchema().withColumnSeparator(separator))
+                            .with(CsvParser.Feature.TRIM_SPACES);
+            cells = parser.readValue(first);
             int last = cells.length;
             while (last > 0 && isEmpty(last - 1)) {
                 last--;
@@ -96,37 +105,6 @@ final class CsvTable implements Closeable {
         return column.toLowerCase(Locale.ROOT);
     }
 
-    private String[] split(final String text) {
-        if (text.indexOf('"') < 0) {
-            return text.split(String.valueOf(separator), -1);
-        }
-        final List<String> found = new ArrayList<>();
-        final StringBuilder cell = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = 0; i < text.length(); i++) {
-            final char c = text.charAt(i);
-            if (c == '"') {
-                // Inside a quoted cell, a doubled quote stands for one quote.
-                if (isQuoted && i + 1 < text.length() && text.charAt(i + 1) == '"') {
-                    cell.append(c);
-                    i++;
-                } else {
-                    isQuoted = !isQuoted;
-                }
-            } else if (c == separator && !isQuoted) {
-                found.add(cell.toString());
-                cell.setLength(0);
-            } else {
-                cell.append(c);
-            }
-        }
-        if (isQuoted) {
-            throw error(String.valueOf(found.size() + 1), "unclosed quote");
-        }
-        found.add(cell.toString());
-        return found.toArray(new String[0]);
-    }
-
     private static String withoutByteOrderMark(final String line) {
         return line != null && line.startsWith("\ufeff") ? line.substring(1) : line;
     }
@@ -159,10 +137,7 @@ final class CsvTable implements Closeable {
             line.append((char) c);
             c = reader.read();
         }
-        final int last = line.length() - 1;
-        if (last >= 0 && line.charAt(last) == '\r') {
-            line.setLength(last);
-        }
+
         return line.toString();
     }
 
@@ -195,7 +170,7 @@ final class CsvTable implements Closeable {
     boolean nextRow() {
         try {
             for (String text = nextLine(); text != null; text = nextLine()) {
-                cells = split(text);
+                cells = parser.readValue(text);
                 if (!isEmpty(0)) {
                     checkLength();
                     return true;
@@ -236,7 +211,7 @@ final class CsvTable implements Closeable {
         return new TraceException(
                 String.format(
                         "%s: row %s: column 1: cannot be read: %s",
-                        file, Math.max(1, row), cause.getMessage()),
+                        file, Math.max(1, row), Errors.reason(cause)),
                 cause);
     }
 

@@ -1,5 +1,6 @@
 package io.berth.front.control;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
@@ -34,7 +35,12 @@ final class HostFinder {
     private final Map<String, Sites> byTenant = new ConcurrentHashMap<>();
 
     /** The function last found for a host, which saves listing the tenant's functions. */
-    private final Map<TenantHost, FunctionName> functions = new ConcurrentHashMap<>();
+    private final Map<TenantHost, FunctionName> functions =
+            Caffeine.newBuilder()
+                    .executor(Runnable::run)
+                    .maximumSize(MAX_REMEMBERED)
+                    .<TenantHost, FunctionName>build()
+                    .asMap();
 
     /** The sites of one version of a tenant's document, by name and by custom host. */
     private record Sites(
@@ -119,9 +125,7 @@ final class HostFinder {
                                 ? UrlConfigRoutes.hostContentOf(one)
                                 : null;
                 if (content != null) {
-                    if (functions.size() >= MAX_REMEMBERED) {
-                        functions.clear();
-                    }
+
                     functions.put(host, one.name());
                     return content;
                 }

@@ -2,6 +2,9 @@ package io.berth.front.gateway;
 
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import io.berth.client.InvocationResult;
 import io.berth.control.Sha256;
 import io.berth.front.http.LambdaError;
@@ -18,6 +21,7 @@ import io.berth.routes.IdentitySource;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +32,19 @@ import java.util.function.LongSupplier;
 final class Authorizers {
     private static final int MAX_PATTERNS = 256;
 
+    /** The limit on the cached results' JSON. Their trees take several times as much. */
+    private static final int MAX_CACHED_BYTES = 4 << 20;
+
     private final HttpCalls calls;
-    private final VerdictCache verdicts;
+    private final Cache<Key, Verdict> verdicts;
     private final Map<String, com.google.re2j.Pattern> patterns = new ConcurrentHashMap<>();
+
+    /** {@code identity} is a digest, because the values are secrets and may be long. */
+    private record Key(String tenant, String site, Authorizer.Lambda authorizer, String identity) {
+        Duration lifetime(final Verdict any) {
+            return Duration.ofSeconds(authorizer.cacheS());
+        }
+    }
 
     /** A request that needs an authorizer's consent. */
     record Question(
@@ -82,7 +96,14 @@ final class Authorizers {
 
     Authorizers(final HttpCalls calls, final LongSupplier clock) {
         this.calls = calls;
-        verdicts = new VerdictCache(clock);
+        verdicts =
+                Caffeine.newBuilder()
+                        .executor(Runnable::run)
+                        .ticker(clock::getAsLong)
+                        .maximumWeight(MAX_CACHED_BYTES)
+                        .weigher((Key key, Verdict verdict) -> 256 + verdict.bytes())
+                        .expireAfter(Expiry.writing(Key::lifetime))
+                        .build();
     }
 
     /** Completes with what the function is told about the caller, or fails with the refusal. */
@@ -95,15 +116,15 @@ final class Authorizers {
                 authorizer.sources().stream().map(question::valuesOf).toList();
         final List<String> identity = values.stream().map(all -> String.join(",", all)).toList();
         checkIdentity(authorizer, identity);
-        final VerdictCache.Key key =
+        final Key key =
                 authorizer.cacheS() == 0 || identity.isEmpty()
                         ? null
-                        : new VerdictCache.Key(
+                        : new Key(
                                 question.site.tenant(),
                                 question.site.site().name(),
                                 authorizer,
                                 Sha256.of(Json.bytes(values)));
-        final Verdict cached = key == null ? null : verdicts.get(key);
+        final Verdict cached = key == null ? null : verdicts.getIfPresent(key);
         final CompletableFuture<Verdict> verdict =
                 cached == null
                         ? ask(question, identity, key)
@@ -137,7 +158,7 @@ final class Authorizers {
     }
 
     private CompletableFuture<Verdict> ask(
-            final Question question, final List<String> identity, final VerdictCache.Key key) {
+            final Question question, final List<String> identity, final Key key) {
         final Invocation call =
                 calls.callOf(
                         question.request,
