@@ -65,7 +65,6 @@ public final class ElectionPatience {
     /** Wraps the random source, which Aeron calls once before each nomination of this node. */
     public Random nominations(final Random order) {
         return new Random() {
-            private static final long serialVersionUID = 1L;
 
             @Override
             public double nextDouble() {

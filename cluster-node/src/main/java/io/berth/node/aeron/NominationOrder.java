@@ -7,7 +7,6 @@ import java.util.Random;
  * split votes when two nodes notice a dead leader at the same time.
  */
 public final class NominationOrder extends Random {
-    private static final long serialVersionUID = 1L;
     private static final double SHARE_OF_CHANCE = 0.25;
 
     private final int place;

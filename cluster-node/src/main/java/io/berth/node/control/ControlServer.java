@@ -2,6 +2,7 @@ package io.berth.node.control;
 
 import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.ServiceWindow;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlRoute;
 import io.berth.control.EventStoreAddress;
 import io.berth.control.Fields;
@@ -41,7 +42,7 @@ public final class ControlServer implements AutoCloseable {
                     IDLE_THREAD_S,
                     TimeUnit.SECONDS,
                     new SynchronousQueue<>(),
-                    ControlServer::newThread);
+                    BackgroundThread.daemons("berth-control"));
     private final RouteTable routes;
     private volatile NodeAccess access;
     private volatile Runnable beforeLogin = () -> {};
@@ -127,12 +128,6 @@ public final class ControlServer implements AutoCloseable {
     /** Serves cluster overviews from the running node's state machine. */
     public void watch(final ServiceWindow running) {
         operator.watch(running);
-    }
-
-    private static Thread newThread(final Runnable work) {
-        final Thread thread = new Thread(work, "berth-control");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private static String reason(final Exception failure) {

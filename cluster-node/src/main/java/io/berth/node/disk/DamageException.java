@@ -5,7 +5,6 @@ import java.nio.file.Path;
 
 /** Thrown when a stored file is corrupt. */
 public final class DamageException extends IOException {
-    private static final long serialVersionUID = 1L;
 
     /** The problem completes the sentence "FILE is damaged: …". */
     public DamageException(final Path file, final String problem) {

@@ -1,5 +1,6 @@
 package io.berth.node.group;
 
+import io.berth.concurrent.BackgroundThread;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -10,10 +11,8 @@ final class CloseGuard {
     /** Runs {@code closing}, and runs {@code onHang} on another thread if it exceeds the limit. */
     static void close(final Runnable closing, final long limitMs, final Runnable onHang) {
         final CountDownLatch closed = new CountDownLatch(1);
-        final Thread watchdog =
-                new Thread(() -> watch(closed, limitMs, onHang), "berth-close-watchdog");
-        watchdog.setDaemon(true);
-        watchdog.start();
+        BackgroundThread.daemon("berth-close-watchdog", () -> watch(closed, limitMs, onHang))
+                .start();
         try {
             closing.run();
         } finally {

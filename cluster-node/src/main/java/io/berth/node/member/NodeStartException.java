@@ -2,7 +2,6 @@ package io.berth.node.member;
 
 /** Thrown when a node cannot start for a known reason, which the message states in one line. */
 public final class NodeStartException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     /** The command line or the configuration is wrong. */
     public static final int EXIT_CONFIGURATION = 2;

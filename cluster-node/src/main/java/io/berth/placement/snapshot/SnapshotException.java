@@ -2,7 +2,6 @@ package io.berth.placement.snapshot;
 
 /** Thrown when a snapshot cannot be loaded, with a one-line explanation. */
 public final class SnapshotException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     public SnapshotException(final String message) {
         super(message);

@@ -40,7 +40,6 @@ public final class StateInvariants {
     }
 
     private static final class Violation extends RuntimeException {
-        private static final long serialVersionUID = 1L;
 
         Violation(final String message) {
             super(message);

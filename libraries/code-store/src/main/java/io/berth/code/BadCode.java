@@ -2,11 +2,9 @@ package io.berth.code;
 
 /** A function's code, handler or environment is invalid. The one-line message gives the remedy. */
 public class BadCode extends IllegalArgumentException {
-    private static final long serialVersionUID = 1L;
 
     /** The code exceeds one of the limits of {@link Archive}. */
     public static final class TooLarge extends BadCode {
-        private static final long serialVersionUID = 1L;
 
         TooLarge(final String limit) {
             super(

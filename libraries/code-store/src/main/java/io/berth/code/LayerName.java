@@ -20,7 +20,6 @@ public record LayerName(String region, String name, Long version) {
 
     /** An ARN names a layer of an AWS account, such as a public layer. */
     public static final class Foreign extends BadCode {
-        private static final long serialVersionUID = 1L;
 
         Foreign(final String arn) {
             super(

@@ -19,8 +19,13 @@ public final class BackgroundThread implements AutoCloseable {
      */
     public BackgroundThread(final String name, final long endLimitMs, final Runnable work) {
         this.endLimitMs = endLimitMs;
-        thread = new Thread(work, name);
+        thread = daemon(name, work);
+    }
+
+    public static Thread daemon(final String name, final Runnable work) {
+        final Thread thread = new Thread(work, name);
         thread.setDaemon(true);
+        return thread;
     }
 
     /** Returns a serial executor whose daemon thread exits when there are no tasks. */
@@ -30,7 +35,7 @@ public final class BackgroundThread implements AutoCloseable {
     }
 
     public static ThreadFactory daemons(final String name) {
-        return work -> new BackgroundThread(name, 0, work).thread;
+        return work -> daemon(name, work);
     }
 
     public void start() {

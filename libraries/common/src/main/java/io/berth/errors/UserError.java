@@ -5,7 +5,6 @@ package io.berth.errors;
  * it as one line and exits with 2, and a front end responds with 400.
  */
 public class UserError extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     public UserError(final String message) {
         super(message);

@@ -19,8 +19,6 @@ public final class ControlException extends IOException {
     /** The disk or the quota has no space left. */
     public static final int FULL = 507;
 
-    private static final long serialVersionUID = 1L;
-
     private final int status;
 
     public ControlException(final int status, final String reason) {

@@ -2,6 +2,7 @@ package io.berth.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.berth.concurrent.BackgroundThread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +20,7 @@ public final class MetricsServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads =
-            Executors.newCachedThreadPool(
-                    work -> {
-                        final Thread thread = new Thread(work, "berth-http");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+            Executors.newCachedThreadPool(BackgroundThread.daemons("berth-http"));
     private final Monitored process;
 
     private MetricsServer(final HttpServer server, final Monitored process) {

@@ -2,6 +2,7 @@ package io.berth.metrics;
 
 import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
+import io.berth.concurrent.BackgroundThread;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,13 +18,7 @@ import java.util.concurrent.TimeUnit;
 final class StallGuard extends Filter {
     private static final int PIECE = 64 << 10;
     private static final ScheduledThreadPoolExecutor TIMER =
-            new ScheduledThreadPoolExecutor(
-                    1,
-                    work -> {
-                        final Thread thread = new Thread(work, "berth-http-stalls");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+            new ScheduledThreadPoolExecutor(1, BackgroundThread.daemons("berth-http-stalls"));
 
     static {
         TIMER.setRemoveOnCancelPolicy(true);

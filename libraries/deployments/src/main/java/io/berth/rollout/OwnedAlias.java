@@ -14,9 +14,7 @@ final class OwnedAlias {
     private static final int MAX_CONFLICTS = 20;
 
     /** Somebody else has changed or deleted the alias. */
-    static final class TakenOver extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+    static final class TakenOver extends RuntimeException {}
 
     private final RolloutCluster cluster;
     private final long functionId;

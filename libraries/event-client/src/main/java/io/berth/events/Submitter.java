@@ -1,5 +1,6 @@
 package io.berth.events;
 
+import io.berth.concurrent.BackgroundThread;
 import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
 import java.util.ArrayDeque;
@@ -23,12 +24,7 @@ final class Submitter {
     private final StoreLeader leader;
     private final long timeoutNs;
     private final Executor threads =
-            Executors.newCachedThreadPool(
-                    work -> {
-                        final Thread thread = new Thread(work, "berth-event-submit");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+            Executors.newCachedThreadPool(BackgroundThread.daemons("berth-event-submit"));
 
     // Guarded by this.
     private final Queue<Submission> queue = new ArrayDeque<>();

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.concurrent.BackgroundThread;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -119,9 +120,7 @@ final class Uplink implements AutoCloseable {
 
     /** Restarts the program one second after each exit. */
     void keepRunning() {
-        final Thread keeper = new Thread(this::keep, "berth-uplink");
-        keeper.setDaemon(true);
-        keeper.start();
+        BackgroundThread.daemon("berth-uplink", this::keep).start();
     }
 
     private void keep() {

@@ -2,7 +2,6 @@ package io.berth.transport;
 
 /** Thrown when the host prevents a media driver from starting. The message is one line. */
 public final class DriverStartException extends IllegalStateException {
-    private static final long serialVersionUID = 1L;
 
     DriverStartException(final String message) {
         super(message);

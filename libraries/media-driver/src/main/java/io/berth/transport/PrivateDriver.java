@@ -39,7 +39,6 @@ public final class PrivateDriver {
     }
 
     private static final class Directory extends File {
-        private static final long serialVersionUID = 1;
 
         private boolean isCreated;
 

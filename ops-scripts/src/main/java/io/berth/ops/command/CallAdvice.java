@@ -1,8 +1,8 @@
 package io.berth.ops.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.client.protocol.EndReason;
+import io.berth.json.Json;
 import io.berth.ops.admin.InvokeTool;
 import io.berth.text.PlainText;
 import io.berth.wire.ResultAttributes;
@@ -31,7 +31,7 @@ final class CallAdvice {
      */
     static String thrown(final byte[] error) {
         try {
-            final JsonNode json = new ObjectMapper().readTree(error);
+            final JsonNode json = Json.MAPPER.readTree(error);
             return Stream.of("errorType", "errorMessage")
                     .flatMap(field -> json.path(field).asText("").lines().limit(1))
                     .collect(Collectors.joining(": "));

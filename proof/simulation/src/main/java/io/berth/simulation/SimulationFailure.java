@@ -5,7 +5,6 @@ import java.util.List;
 
 /** A failed seed: the violation, the entry at which it occurred and the last trace lines. */
 public final class SimulationFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private static final int LEAST_KIND_LENGTH = 8;
 

@@ -2,7 +2,6 @@ package io.berth.worker;
 
 /** Thrown if a worker cannot start. The message is one line for the operator. */
 public final class WorkerStartException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     /** The exit code for a missing or invalid configuration value. */
     static final int CONFIGURATION = 2;

@@ -1,5 +1,6 @@
 package io.berth.proof.balance;
 
+import io.berth.concurrent.BackgroundThread;
 import io.berth.errors.Failure;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.front.Turn;
@@ -39,9 +40,7 @@ final class Callers {
     }
 
     private static void inNewThread(final Runnable task) {
-        final Thread thread = new Thread(task, "berth-bench-caller");
-        thread.setDaemon(true);
-        thread.start();
+        BackgroundThread.daemon("berth-bench-caller", task).start();
     }
 
     /** Calls until the time is up or a call fails, and returns the time at which it stopped. */

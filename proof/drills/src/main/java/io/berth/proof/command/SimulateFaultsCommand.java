@@ -1,5 +1,6 @@
 package io.berth.proof.command;
 
+import io.berth.concurrent.BackgroundThread;
 import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
@@ -149,10 +150,8 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
                         tampering,
                         failure -> onFailure(failure, progress));
         final CountDownLatch done = new CountDownLatch(1);
-        final Thread watcher =
-                new Thread(() -> showProgress(sweep, progress, done), "simulation-progress");
-        watcher.setDaemon(true);
-        watcher.start();
+        BackgroundThread.daemon("simulation-progress", () -> showProgress(sweep, progress, done))
+                .start();
         try (Cleanup summary =
                 new Cleanup("simulation-summary", () -> finish(sweep, progress, done))) {
             sweep.run(threads);

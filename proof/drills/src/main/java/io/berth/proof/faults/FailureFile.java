@@ -1,9 +1,9 @@
 package io.berth.proof.faults;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.json.Json;
 import io.berth.ops.output.JsonReport;
 import io.berth.simulation.SimulationHistory;
 import java.io.IOException;
@@ -14,7 +14,6 @@ import java.util.Map;
 /** Reads and writes the history of a failed simulation as a JSON file. */
 public final class FailureFile {
     private static final long MAX_BYTES = 64L << 20;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private FailureFile() {}
 
@@ -29,7 +28,7 @@ public final class FailureFile {
             if (Files.size(file) > MAX_BYTES) {
                 throw new UserError(file + " is not a history: the file is too large");
             }
-            final Object read = MAPPER.readValue(file.toFile(), Object.class);
+            final Object read = Json.MAPPER.readValue(file.toFile(), Object.class);
             if (!(read instanceof Map<?, ?>)) {
                 throw new UserError(file + " is not a history: it is not a JSON object");
             }

@@ -4,7 +4,6 @@ import io.berth.errors.UserError;
 
 /** A trace that cannot be used; the message is one line that names file, row and column. */
 public final class TraceException extends UserError {
-    private static final long serialVersionUID = 1L;
 
     public TraceException(final String message) {
         super(message);

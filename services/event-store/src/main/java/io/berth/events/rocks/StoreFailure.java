@@ -5,7 +5,6 @@ import org.rocksdb.Status;
 
 /** RocksDB has failed, so the member's state can no longer be trusted. */
 public final class StoreFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private final boolean isDamage;
 

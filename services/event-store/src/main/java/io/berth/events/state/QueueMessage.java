@@ -2,8 +2,8 @@ package io.berth.events.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.json.Json;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,15 +17,13 @@ public record QueueMessage(String body, Map<String, String> attributes) {
     /** The one attribute that is a number. */
     public static final String ERROR_CODE = "ErrorCode";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** Parses a payload. It is JSON, so that {@code berth events show} can print it. */
     public static QueueMessage read(final byte[] payload) throws IOException {
-        return JSON.readValue(payload, QueueMessage.class);
+        return Json.MAPPER.readValue(payload, QueueMessage.class);
     }
 
     byte[] toBytes() {
-        final ObjectNode message = JSON.createObjectNode().put("body", body);
+        final ObjectNode message = Json.MAPPER.createObjectNode().put("body", body);
         new TreeMap<>(attributes).forEach(message.putObject("attributes")::put);
         return message.toString().getBytes(UTF_8);
     }
@@ -57,7 +55,7 @@ public record QueueMessage(String body, Map<String, String> attributes) {
     private static String messageOf(final Event failed, final RunResult result) {
         String message;
         try {
-            message = JSON.readTree(result.body()).path("errorMessage").asText();
+            message = Json.MAPPER.readTree(result.body()).path("errorMessage").asText();
         } catch (final IOException notJson) {
             message = failed.error();
         }

@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** Thrown if a history cannot be written or read. The message is one line. */
 public final class HistoryException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     public HistoryException(final String message) {
         super(message);

@@ -1,5 +1,6 @@
 package io.berth.worker.process;
 
+import io.berth.concurrent.BackgroundThread;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -31,11 +32,7 @@ final class HostCheck implements AutoCloseable {
 
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
-                    work -> {
-                        final Thread thread = new Thread(work, "berth-host-check");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+                    BackgroundThread.daemons("berth-host-check"));
     private final CountDownLatch checked = new CountDownLatch(1);
     private volatile String fault;
 

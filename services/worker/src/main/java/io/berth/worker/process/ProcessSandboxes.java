@@ -2,6 +2,7 @@ package io.berth.worker.process;
 
 import io.berth.code.CodeCache;
 import io.berth.code.CodeSource;
+import io.berth.concurrent.BackgroundThread;
 import io.berth.control.AnyNode;
 import io.berth.control.EventStoreAddress;
 import io.berth.isolation.Launcher;
@@ -64,21 +65,12 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                     1,
                     TimeUnit.MINUTES,
                     new LinkedBlockingQueue<>(),
-                    work -> {
-                        final Thread thread = new Thread(work, "berth-freezer");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+                    BackgroundThread.daemons("berth-freezer"));
 
     private final Semaphore longHeads = new Semaphore(LONG_HEADS);
     private final Semaphore telemetryBytes = new Semaphore(Telemetry.POOL_BYTES);
     private final ExecutorService pool =
-            Executors.newCachedThreadPool(
-                    work -> {
-                        final Thread thread = new Thread(work, "berth-sandbox-start");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+            Executors.newCachedThreadPool(BackgroundThread.daemons("berth-sandbox-start"));
     private final CompletableFuture<EventLoop> eventLoop = new CompletableFuture<>();
 
     /** Work that may write files holds the read lock, so that {@link #close} can wait for it. */

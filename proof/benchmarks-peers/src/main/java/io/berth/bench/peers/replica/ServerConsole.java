@@ -1,5 +1,6 @@
 package io.berth.bench.peers.replica;
 
+import io.berth.concurrent.BackgroundThread;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -34,9 +35,7 @@ public final class ServerConsole implements AutoCloseable {
         this.markFile = markFile;
         this.onMark = onMark;
         Runtime.getRuntime().addShutdownHook(new Thread(this::end, "peer-end"));
-        final Thread watch = new Thread(this::watch, "peer-console");
-        watch.setDaemon(true);
-        watch.start();
+        BackgroundThread.daemon("peer-console", this::watch).start();
     }
 
     /** Returns the idle strategy that a Berth node uses in its profile for small machines. */
