@@ -2,6 +2,7 @@ package io.berth.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -14,12 +15,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The hygiene of every file that the repository tracks. */
-@Tag("long")
-@Tag("concurrent")
 class RepositoryTidyTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final long MAX_BYTES = 500_000;
@@ -135,5 +133,16 @@ class RepositoryTidyTest {
                     .map(Path::toString)
                     .toList();
         }
+    }
+
+    @Test
+    void shouldHaveAtMostTenDirectoriesAtTheTop() throws IOException, InterruptedException {
+        final List<String> top =
+                trackedFiles().stream()
+                        .filter(file -> file.matches("[^.].*/.*"))
+                        .map(file -> file.split("/")[0])
+                        .distinct()
+                        .toList();
+        assertTrue(top.size() <= 10, top::toString);
     }
 }

@@ -2,6 +2,7 @@ package io.berth.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -11,17 +12,21 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The arrows of docs/design/architecture.md: they go one way, and what is pure stays pure. */
-@Tag("long")
-@Tag("concurrent")
 class LayersTest {
     private static final JavaClasses BERTH =
             new ClassFileImporter()
@@ -54,41 +59,156 @@ class LayersTest {
                     "java.util.Timer",
                     "java.util.SplittableRandom");
 
+    /** The libraries that every module below them may use. */
+    private static final String BASE = "common sbe-schemas media-driver control";
+
+    private static final String PROOF = BASE + " support client cluster-node";
+
+    /** Each module, and the modules whose classes it may use. */
+    private static final String ALLOWED =
+            """
+            common
+            function-api
+            media-driver
+            support
+            sbe-schemas   common
+            isolation     common
+            control       common sbe-schemas
+            client        common sbe-schemas media-driver
+            code-store    BASE
+            http-routes   BASE
+            event-client  BASE client
+            invoker       BASE client
+            templates     BASE code-store event-client http-routes
+            catalog       BASE client code-store event-client http-routes
+            deployments   BASE client code-store event-client http-routes catalog templates
+            cluster-node  BASE code-store
+            worker        BASE client code-store event-client function-api isolation
+            front-end     BASE client code-store event-client http-routes catalog invoker
+            event-store   BASE client code-store event-client invoker cluster-node
+            ops-scripts   BASE client code-store event-client http-routes catalog templates
+            ops-scripts   deployments isolation cluster-node worker front-end event-store
+            history       worker
+            benchmarks    PROOF
+            simulation    PROOF worker history
+            drills        PROOF code-store event-client http-routes catalog invoker function-api
+            drills        worker front-end event-store ops-scripts history benchmarks simulation
+            """;
+
+    @Test
+    void shouldUseOnlyTheAllowedModules() {
+        final Set<String> modules = new TreeSet<>();
+        final Map<List<String>, String> used = dependencies(LayersTest::moduleOf);
+        for (final String line :
+                ALLOWED.replace("BASE", BASE).replace("PROOF", PROOF).split("\n")) {
+            final String[] words = line.split(" +");
+            modules.add(words[0]);
+            Arrays.stream(words).forEach(word -> used.remove(List.of(words[0], word)));
+        }
+        assertEquals(Map.of(), used);
+        assertEquals(modules, BERTH.stream().map(LayersTest::moduleOf).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void shouldHaveNoTwoPackagesThatImportEachOther() {
+        final Map<List<String>, String> used =
+                dependencies(
+                        one -> one.getPackageName().replaceFirst("(io.berth.placement).*", "$1"));
+        assertEquals(
+                List.of(),
+                used.keySet().stream()
+                        .filter(pair -> used.containsKey(List.of(pair.get(1), pair.get(0))))
+                        .map(used::get)
+                        .toList());
+    }
+
+    /** The client's and the state machine's PolicySettings are the same thing. */
+    @Test
+    void shouldGiveEachProductClassItsOwnName() {
+        final Set<String> seen = new HashSet<>();
+        assertEquals(
+                List.of("PolicySettings"),
+                BERTH.stream()
+                        .filter(
+                                one ->
+                                        one.isTopLevelClass()
+                                                && !sourceOf(one)
+                                                        .matches(
+                                                                ".*(/proof/[\\w-]+/target/|io/berth/schemas/|package-info).*"))
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !seen.add(name))
+                        .toList());
+    }
+
+    @Test
+    void shouldChangeVersionsAndEventSettingsOnlyInTheCatalog() {
+        final String changes =
+                ".*\\.(AdminVersions\\.(?!read)|EventClient\\.(set|copy)DeadLetter).*";
+        assertEquals(
+                Set.of("client", "catalog"),
+                BERTH.stream()
+                        .filter(
+                                one ->
+                                        one.getAccessesFromSelf().stream()
+                                                .anyMatch(
+                                                        access ->
+                                                                access.getTarget()
+                                                                        .getFullName()
+                                                                        .matches(changes)))
+                        .map(LayersTest::moduleOf)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Maps each pair of parts, of which the first uses the second, to an example. */
+    private static Map<List<String>, String> dependencies(
+            final Function<JavaClass, String> partOf) {
+        final Map<JavaClass, String> parts =
+                BERTH.stream().collect(Collectors.toMap(one -> one, partOf));
+        final Map<List<String>, String> pairs = new HashMap<>();
+        parts.forEach(
+                (user, from) ->
+                        user.getDirectDependenciesFromSelf()
+                                .forEach(
+                                        use -> {
+                                            final String to =
+                                                    parts.getOrDefault(use.getTargetClass(), from);
+                                            if (!to.equals(from)) {
+                                                pairs.putIfAbsent(
+                                                        List.of(from, to), use.getDescription());
+                                            }
+                                        }));
+        return pairs;
+    }
+
+    private static String moduleOf(final JavaClass one) {
+        return sourceOf(one).replaceFirst(".*/([\\w-]+)/target/.*", "$1");
+    }
+
+    private static String sourceOf(final JavaClass one) {
+        return one.getSource().orElseThrow().getUri().toString();
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "history,         transport schemas wire config contract placement cluster node client worker.protocol worker.sandbox worker.transport simulation explore bench ops proof",
-        "transport,       history schemas wire config contract placement cluster node client worker simulation explore bench ops proof",
-        "schemas,         history wire contract placement cluster node client worker simulation explore bench ops proof",
-        "wire,            history placement cluster node client worker simulation explore bench ops proof",
-        "config,          history wire contract placement cluster node client worker simulation explore bench ops proof",
-        "isolation,       transport history schemas wire placement cluster node client worker simulation explore bench ops proof",
-        "metrics,         transport history placement cluster node client worker simulation explore bench ops proof",
-        "control,         code transport history placement cluster node client worker simulation explore bench ops proof",
-        "code,            transport history placement cluster node worker simulation explore bench ops proof",
-        "contract,        history placement cluster node client worker simulation explore bench ops proof",
-        "demand, transport history cluster node client worker simulation explore bench ops proof",
-        "placement, demand transport history cluster node client worker simulation explore bench ops proof",
-        "cluster,         history node client worker simulation explore bench ops proof",
-        "node,            events history client worker simulation explore bench ops proof",
-        "client,          history metrics placement cluster node worker simulation explore bench ops proof",
+        "demand,          transport cluster node",
+        "placement,       demand transport cluster node",
+        "cluster,         node",
         "client.protocol, client.transport transport",
-        "worker,          history placement cluster node simulation explore bench ops proof",
-        "worker.history,  schemas wire config contract client worker.protocol worker.sandbox worker.transport transport",
+        "worker.history,  schemas wire config client worker.protocol worker.sandbox worker.transport transport",
         "worker.protocol, transport worker.transport worker.sandbox worker.history client",
-        "worker.function, worker.protocol worker.transport worker.sandbox client",
-        "front,           history placement cluster node worker simulation explore bench ops proof",
-        "events,          history placement worker simulation explore bench ops proof",
-        "events.state,    client control node front events.dispatch events.member events.rocks events.sources",
-        "events.dispatch, client node front events.member events.rocks events.sources",
-        "routes,          front templates events history placement cluster node worker simulation explore bench ops proof",
-        "templates,       front history placement cluster node worker simulation explore bench ops proof",
-        "front.http,      client front.access front.cell front.invoke",
-        "simulation,      node explore bench ops proof",
-        "explore,         cluster node client.transport worker.transport bench ops proof",
-        "bench,           cluster worker simulation explore ops proof",
-        "ops,             history simulation explore bench proof",
+        "control,         transport",
+        "metrics,         transport",
+        "code,            transport",
+        "history,         worker.protocol worker.sandbox worker.transport",
+        "events,          placement demand",
+        "events.state,    client control node events.dispatch events.member events.rocks events.sources",
+        "events.dispatch, client node events.member events.rocks events.sources",
+        "front.http,      client front.access front.invoke",
+        "simulation,      node explore",
+        "explore,         cluster node client.transport worker.transport",
+        "bench,           cluster",
     })
-    void shouldKeepArrowsOneWay(final String from, final String to) {
+    void shouldKeepPackagesFromThoseAboveThem(final String from, final String to) {
         final String[] targets =
                 Arrays.stream(to.split("\\s+"))
                         .map(name -> "io.berth." + name + "..")
@@ -99,7 +219,6 @@ class LayersTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(targets)
-                .allowEmptyShould(true)
                 .check(BERTH);
     }
 
