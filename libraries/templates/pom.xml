@@ -19,5 +19,6 @@
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <!-- Reads samconfig.toml, with its dotted keys and multi-line values. -->
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

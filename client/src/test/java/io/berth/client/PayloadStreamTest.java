@@ -2,7 +2,6 @@ package io.berth.client;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
@@ -19,9 +18,11 @@ import io.berth.client.transport.StreamPair;
 import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
 import io.berth.schemas.protocol.PlacementKind;
+import io.berth.testing.Eventually;
 import io.berth.transport.FreePorts;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -124,19 +125,6 @@ class PayloadStreamTest {
             player.protocol.onWorkerMessage(0, new UnsafeBuffer(bytes), 0, bytes.length);
         }
         assertEquals(2_000, player.protocol.malformed());
-    }
-
-    private void await(final BooleanSupplier condition) {
-        final long limitNs = System.nanoTime() + LIMIT_NS;
-        while (!condition.getAsBoolean()) {
-            player.poll();
-            worker.poll();
-            clientDriver.wakeDriver();
-            workerDriver.wakeDriver();
-            assertTrue(System.nanoTime() < limitNs, "not within " + LIMIT_NS + " ns");
-            Thread.yield();
-        }
-        assertEquals(List.of(), errors);
     }
 
     /**
@@ -251,5 +239,19 @@ class PayloadStreamTest {
         public int payloadLength() {
             return payloadBuffer.capacity();
         }
+    }
+
+    private void await(final BooleanSupplier condition) {
+        Eventually.await(
+                Duration.ofNanos(LIMIT_NS),
+                () -> errors,
+                () -> {
+                    player.poll();
+                    worker.poll();
+                    clientDriver.wakeDriver();
+                    workerDriver.wakeDriver();
+                },
+                condition);
+        assertEquals(List.of(), errors);
     }
 }

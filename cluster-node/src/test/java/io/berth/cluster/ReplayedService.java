@@ -1,7 +1,5 @@
 package io.berth.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
@@ -18,14 +16,15 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterClock;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.StateMachine;
+import io.berth.testing.Eventually;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -255,10 +254,6 @@ final class ReplayedService {
     }
 
     private static void await(final String what, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "timed out waiting for " + what);
-            Thread.yield();
-        }
+        Eventually.await(Duration.ofSeconds(20), () -> what, () -> {}, condition);
     }
 }

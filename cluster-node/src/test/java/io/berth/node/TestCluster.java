@@ -2,15 +2,16 @@ package io.berth.node;
 
 import io.berth.config.ProcessProperties;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.testing.Eventually;
 import io.berth.transport.FreePorts;
 import io.berth.wire.KeyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -77,13 +78,13 @@ public final class TestCluster {
             final Supplier<String> what,
             final Runnable work,
             final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("not within " + seconds + " s: " + what.get());
-            }
-            work.run();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-        }
+        Eventually.await(
+                Duration.ofSeconds(seconds),
+                what,
+                () -> {
+                    work.run();
+                    LockSupport.parkNanos(1_000_000);
+                },
+                condition);
     }
 }

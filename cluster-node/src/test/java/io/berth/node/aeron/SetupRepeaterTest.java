@@ -10,8 +10,10 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.berth.testing.Eventually;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -101,10 +103,6 @@ class SetupRepeaterTest {
     }
 
     private static void runUntil(final Runnable work, final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - startNs < LIMIT_NS, "not within 20 s");
-            work.run();
-        }
+        Eventually.await(Duration.ofNanos(LIMIT_NS), () -> "the streams", work, condition);
     }
 }

@@ -13,7 +13,9 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.berth.testing.Eventually;
 import java.net.StandardSocketOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -218,13 +220,6 @@ class DriverSetupTest {
         }
     }
 
-    private static void until(final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - startNs < LIMIT_NS, "not within 20 s");
-        }
-    }
-
     private final class Peer implements AutoCloseable {
         final MediaDriver driver;
         final Aeron aeron;
@@ -280,5 +275,9 @@ class DriverSetupTest {
             }
             return super.isValidFrame(buffer, length);
         }
+    }
+
+    private static void until(final BooleanSupplier condition) {
+        Eventually.await(Duration.ofNanos(LIMIT_NS), () -> "the driver", () -> {}, condition);
     }
 }

@@ -7,6 +7,7 @@ import io.berth.routes.HttpRoute;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
 import io.berth.templates.project.Templates;
+import io.berth.testing.ReferenceData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +23,10 @@ class PublishedSamTemplatesTest {
     @Test
     void shouldDeployOrListEveryResourceAndEvent() throws IOException {
         final Path directory =
-                Path.of(System.getProperty(PROPERTY, "../../../shared/templates"), "sam")
-                        .toAbsolutePath()
-                        .normalize();
-        if (!Files.isDirectory(directory)) {
-            System.out.printf(
-                    "NOT COMPARED: PublishedSamTemplatesTest found no templates in %s; set -D%s%n",
-                    directory, PROPERTY);
+                ReferenceData.find("templates", PROPERTY)
+                        .map(all -> all.resolve("sam"))
+                        .orElse(null);
+        if (directory == null) {
             return;
         }
         final List<Path> files;

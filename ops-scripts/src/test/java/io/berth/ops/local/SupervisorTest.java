@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.concurrent.Await;
+import io.berth.testing.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -144,6 +145,6 @@ class SupervisorTest {
     }
 
     private static void await(final BooleanSupplier condition) {
-        assertTrue(Await.until(LIMIT, condition));
+        Eventually.await(LIMIT, () -> "the supervisor", condition);
     }
 }

@@ -10,7 +10,6 @@ import io.berth.client.InvocationFuture;
 import io.berth.client.InvokeOptions;
 import io.berth.concurrent.Await;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.cluster.Digests;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
@@ -18,8 +17,9 @@ import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import io.berth.ops.local.Supervisor;
-import io.berth.schemas.protocol.SandboxKind;
+import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.testing.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -37,10 +37,14 @@ final class Fleet implements AutoCloseable {
 
     final LocalCluster cluster;
     private final BerthClient client;
+    private final Harness harness;
 
     private Fleet(final LocalCluster cluster, final BerthClient client) {
         this.cluster = cluster;
         this.client = client;
+        harness = new Harness(step -> {}, cluster);
+        harness.own(cluster);
+        harness.own(client);
     }
 
     static Fleet start(final int workers) {
@@ -84,17 +88,8 @@ final class Fleet implements AutoCloseable {
     void createFunction(final String name, final Duration timeout, final long reservedConcurrency) {
         try (AdminSession operator = operator()) {
             operator.createFunction(
-                    new FunctionSettings(
-                            TENANT,
-                            name,
-                            SandboxKind.SYNTHETIC,
-                            "",
-                            timeout.toNanos(),
-                            TimeUnit.MINUTES.toNanos(10),
-                            TimeUnit.MILLISECONDS.toNanos(50),
-                            128,
-                            reservedConcurrency,
-                            10_000));
+                    Harness.synthetic(TENANT, name, timeout, reservedConcurrency, 10_000)
+                            .with(s -> s.memoryMb = 128));
         }
     }
 
@@ -145,17 +140,8 @@ final class Fleet implements AutoCloseable {
 
     /** Waits until no slot is held, nothing waits. */
     void awaitNothingHeld(final Duration limit) {
-        try (AdminSession operator = operator()) {
-            final boolean quiet =
-                    Await.until(
-                            limit,
-                            Duration.ofMillis(100),
-                            () -> {
-                                final CellStatus status = operator.status();
-                                return status.inFlight() == 0 && status.queued() == 0;
-                            });
-            assertTrue(
-                    quiet, () -> "slots still held or invocations waiting: " + operator.status());
+        try (Harness own = new Harness(step -> {}, cluster)) {
+            assertTrue(own.awaitQuiet(limit), () -> "calls are still open: " + status());
         }
     }
 
@@ -168,10 +154,8 @@ final class Fleet implements AutoCloseable {
         for (final NodeView view : cluster.views()) {
             assertEquals(0, view.internalErrors(), () -> "internal errors on " + view);
         }
-        try (AdminSession operator = operator()) {
-            assertTrue(
-                    Digests.markAndCompare(operator, cluster, Duration.ofSeconds(60)),
-                    () -> "digests differ: " + cluster.views());
+        try (Harness own = new Harness(step -> {}, cluster)) {
+            assertTrue(own.haveOneState(), () -> "digests differ: " + cluster.views());
         }
     }
 
@@ -192,15 +176,9 @@ final class Fleet implements AutoCloseable {
      * now.
      */
     void restartNode(final int node) {
-        final long committed =
-                cluster.views().stream().mapToLong(NodeView::commitPosition).max().orElse(0);
+        final long committed = cluster.committed();
         cluster.start(cluster.node(node));
-        awaitSupervised(
-                () -> {
-                    final NodeView view = cluster.view(node);
-                    return ("FOLLOWER".equals(view.role()) || view.isLeader())
-                            && view.commitPosition() >= committed;
-                });
+        awaitSupervised(() -> cluster.isCaughtUp(node, committed));
     }
 
     /**
@@ -218,13 +196,12 @@ final class Fleet implements AutoCloseable {
     /** A node whose election stands still ends, and is started again. */
     private void awaitSupervised(final BooleanSupplier areBack) {
         try (Supervisor supervisor = new Supervisor(cluster, line -> {}).start()) {
-            assertTrue(
-                    Await.until(START_LIMIT, areBack),
+            harness.await(
+                    START_LIMIT,
                     () ->
-                            "not back: "
-                                    + cluster.views()
-                                    + ", restarts "
-                                    + cluster.nodes().stream().map(supervisor::restarts).toList());
+                            "the nodes, after restarts "
+                                    + cluster.nodes().stream().map(supervisor::restarts).toList(),
+                    areBack);
         }
     }
 
@@ -233,16 +210,12 @@ final class Fleet implements AutoCloseable {
                 .allMatch(view -> view.isLeader() || "FOLLOWER".equals(view.role()));
     }
 
-    static void await(final Duration limit, final String what, final BooleanSupplier condition) {
-        assertTrue(Await.until(limit, condition), () -> "waited " + limit + " for " + what);
-    }
-
     @Override
     public void close() {
-        try {
-            client.close();
-        } finally {
-            cluster.close();
-        }
+        harness.close();
+    }
+
+    static void await(final Duration limit, final String what, final BooleanSupplier condition) {
+        Eventually.await(limit, () -> what, condition);
     }
 }

@@ -1,7 +1,6 @@
 package io.berth.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.CallListener;
 import io.berth.client.InvokeClient;
@@ -9,6 +8,7 @@ import io.berth.client.InvokeClientContext;
 import io.berth.client.PayloadSource;
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.testing.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -70,17 +70,6 @@ class PausedClientTest {
         }
     }
 
-    private static void drive(
-            final InvokeClient client, final String what, final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (client.doWork() == 0) {
-                Thread.yield();
-            }
-            assertTrue(System.nanoTime() - startNs < LIMIT.toNanos(), () -> "waited for " + what);
-        }
-    }
-
     private final class Ends implements CallListener {
         @Override
         public void onCallEnded(final CallOutcome outcome) {
@@ -107,5 +96,10 @@ class PausedClientTest {
         public int payloadLength() {
             return text.capacity();
         }
+    }
+
+    private static void drive(
+            final InvokeClient client, final String what, final BooleanSupplier condition) {
+        Eventually.await(LIMIT, () -> what, client::doWork, condition);
     }
 }

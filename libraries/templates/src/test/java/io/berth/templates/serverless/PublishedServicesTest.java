@@ -9,6 +9,7 @@ import io.berth.templates.Position;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
 import io.berth.templates.project.Templates;
+import io.berth.testing.ReferenceData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +26,10 @@ class PublishedServicesTest {
     @Test
     void shouldDeployOrListEveryFunctionAndEvent() throws IOException {
         final Path directory =
-                Path.of(System.getProperty(PROPERTY, "../../../shared/templates"), "serverless")
-                        .toAbsolutePath()
-                        .normalize();
-        if (!Files.isDirectory(directory)) {
-            System.out.printf(
-                    "NOT COMPARED: PublishedServicesTest found no templates in %s; set -D%s%n",
-                    directory, PROPERTY);
+                ReferenceData.find("templates", PROPERTY)
+                        .map(all -> all.resolve("serverless"))
+                        .orElse(null);
+        if (directory == null) {
             return;
         }
         final List<Path> files;

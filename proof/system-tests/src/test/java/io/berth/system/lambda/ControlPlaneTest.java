@@ -22,6 +22,7 @@ import io.berth.concurrent.Await;
 import io.berth.json.Json;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.system.Said;
+import io.berth.testing.ReferenceData;
 import io.berth.wire.Route;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -98,7 +99,7 @@ class ControlPlaneTest {
     }
 
     static Stream<Arguments> scenarios() throws IOException {
-        final Optional<Path> recordings = Recordings.find(ControlPlaneTest.class);
+        final Optional<Path> recordings = ReferenceData.ofLambda();
         final JsonNode recorded =
                 recordings.isPresent()
                         ? Json.MAPPER.readTree(recordings.get().resolve(RECORDED).toFile())

@@ -20,6 +20,7 @@ import io.berth.json.Json;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
 import io.berth.system.Installed;
+import io.berth.testing.ReferenceData;
 import io.berth.wire.TraceHeader;
 import java.io.IOException;
 import java.net.URI;
@@ -197,7 +198,7 @@ class EventClientsTest {
     void shouldRespondAsRecorded() throws Exception {
         ClientScripts.assumeBoto3();
         create("configured");
-        final Optional<Path> recordings = Recordings.find(EventClientsTest.class);
+        final Optional<Path> recordings = ReferenceData.ofLambda();
         final String responses =
                 run(
                         ClientScripts.PYTHON,

@@ -23,6 +23,7 @@ import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.PropertiesFile;
 import io.berth.proof.harness.Harness;
 import io.berth.system.Installed;
+import io.berth.testing.ReferenceData;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.net.Socket;
@@ -220,7 +221,7 @@ class LambdaClientsTest {
     @TestFactory
     Stream<DynamicTest> shouldAnswerAsLambdaWasRecordedTo() {
         return DynamicTest.stream(
-                Recordings.find(LambdaClientsTest.class).stream(),
+                ReferenceData.ofLambda().stream(),
                 folder -> "field by field",
                 folder -> {
                     assumeBoto3();

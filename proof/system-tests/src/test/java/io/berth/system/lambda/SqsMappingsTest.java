@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.events.sources.SqsClients;
 import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
+import io.berth.testing.ReferenceData;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
@@ -403,7 +404,7 @@ class SqsMappingsTest {
     private static void compareWithRecordings(
             final Map<String, HttpResponse<String>> responses, final JsonNode record)
             throws IOException {
-        final Optional<Path> recordings = Recordings.find(SqsMappingsTest.class);
+        final Optional<Path> recordings = ReferenceData.ofLambda();
         if (recordings.isPresent()) {
             final JsonNode all =
                     Json.MAPPER.readTree(

@@ -1,7 +1,6 @@
 package io.berth.events.sources;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
@@ -10,15 +9,15 @@ import io.berth.events.Outcome;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.RunResult;
+import io.berth.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,14 +119,6 @@ class PollerSupervisorTest implements BatchTarget {
         await(() -> calls.get() > before + 2);
     }
 
-    private void await(final BooleanSupplier condition) {
-        final long deadlineMs = Poller.nowMs() + 90_000;
-        while (!condition.getAsBoolean()) {
-            assertTrue(Poller.nowMs() < deadlineMs, log::toString);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
-    }
-
     @Override
     public FunctionCapacity capacity(final Target target) {
         return null;
@@ -142,5 +133,9 @@ class PollerSupervisorTest implements BatchTarget {
     @Override
     public CompletableFuture<Outcome> keep(final Command.KeepFailed record) {
         return CompletableFuture.completedFuture(Outcome.OK);
+    }
+
+    private void await(final BooleanSupplier condition) {
+        Eventually.await(Duration.ofSeconds(90), () -> log, condition);
     }
 }

@@ -13,8 +13,8 @@ import io.berth.routes.Cors;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
+import io.berth.testing.ReferenceData;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewayTest {
     private static final Path RECORDED =
-            Path.of("../../../shared/lambda/test_apigateway_lambda.snapshot.json");
+            ReferenceData.ofLambda()
+                    .map(all -> all.resolve("test_apigateway_lambda.snapshot.json"))
+                    .orElse(null);
     private static final Cors CORS =
             new Cors(
                     List.of("https://*.a.test"),
@@ -132,8 +134,7 @@ class GatewayTest {
             })
     void shouldMakeTheEventsThatWereRecordedOfAws(final String name, final String line)
             throws IOException {
-        if (!Files.exists(RECORDED)) {
-            System.out.println("NOT COMPARED: GatewayTest found no  " + RECORDED);
+        if (RECORDED == null) {
             return;
         }
         final JsonNode recorded =

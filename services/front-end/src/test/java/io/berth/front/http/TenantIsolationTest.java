@@ -2,20 +2,20 @@ package io.berth.front.http;
 
 import static io.berth.front.http.Peer.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.TenantShares;
 import io.berth.errors.Failure;
+import io.berth.testing.Eventually;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -71,13 +71,6 @@ class TenantIsolationTest implements Authenticator {
     void end() {
         blocked.release(2 * TenantPool.MAX_WAITING);
         served.close();
-    }
-
-    private static void await(final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertFalse(Thread.interrupted(), "the test has timed out");
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 
     private void stall(final int length, final String... headers) throws IOException {
@@ -174,5 +167,9 @@ class TenantIsolationTest implements Authenticator {
 
         assertEquals(tooLargeWithoutTenant, peer.answer().body());
         assertEquals("200 next", peer.answer().summary());
+    }
+
+    private static void await(final BooleanSupplier condition) {
+        Eventually.await(Duration.ofSeconds(60), () -> "the server", condition);
     }
 }

@@ -5,16 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
+import io.berth.testing.Eventually;
 import io.berth.worker.sandbox.JarMaker;
 import io.berth.worker.sandbox.SandboxHost;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
@@ -246,19 +247,6 @@ class HandlerRunsTest {
         worker.ackAll();
     }
 
-    private void await(final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + WAIT_NS;
-        while (!condition.getAsBoolean()) {
-            if (host.poll(worker.nowNs, worker.protocol) + worker.protocol.poll(worker.nowNs)
-                    == 0) {
-                Thread.yield();
-            }
-            if (System.nanoTime() - deadlineNs > 0) {
-                fail("not in time: " + worker.events + worker.replies + log);
-            }
-        }
-    }
-
     /** The fixture's invocation ids follow from the tokens. */
     private static String mark(final long token) {
         return MARK + (token + 1_000_000);
@@ -266,5 +254,16 @@ class HandlerRunsTest {
 
     private static byte[] bytes(final String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void await(final BooleanSupplier condition) {
+        Eventually.await(
+                Duration.ofNanos(WAIT_NS),
+                () -> List.of(worker.events, worker.replies, log),
+                () -> {
+                    host.poll(worker.nowNs, worker.protocol);
+                    worker.poll();
+                },
+                condition);
     }
 }

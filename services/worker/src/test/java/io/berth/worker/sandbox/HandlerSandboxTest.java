@@ -2,11 +2,11 @@ package io.berth.worker.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import com.sun.management.ThreadMXBean;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.testing.Eventually;
 import io.berth.wire.CodeContent;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.RunInput;
@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -340,18 +341,6 @@ class HandlerSandboxTest implements SandboxListener {
                         bytes.length));
     }
 
-    private void await(final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + WAIT_NS;
-        while (!condition.getAsBoolean()) {
-            if (host.poll(System.nanoTime(), this) == 0) {
-                Thread.yield();
-            }
-            if (System.nanoTime() - deadlineNs > 0) {
-                fail("not in time: " + heard + log);
-            }
-        }
-    }
-
     @Override
     public void onSandboxStarted(final long nowNs, final long sandboxId) {
         heard.add("started " + sandboxId);
@@ -381,5 +370,13 @@ class HandlerSandboxTest implements SandboxListener {
         }
         final String text = result == null ? "" : new String(result, StandardCharsets.UTF_8);
         heard.add("ended " + sandboxId + " " + token + " " + returned + " " + text);
+    }
+
+    private void await(final BooleanSupplier condition) {
+        Eventually.await(
+                Duration.ofNanos(WAIT_NS),
+                () -> List.of(heard, log),
+                () -> host.poll(System.nanoTime(), this),
+                condition);
     }
 }

@@ -3,7 +3,6 @@ package io.berth.worker.transport;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
@@ -26,6 +25,7 @@ import io.berth.schemas.payload.RunRefusedDecoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.WorkerHelloDecoder;
+import io.berth.testing.Eventually;
 import io.berth.transport.FreePorts;
 import io.berth.wire.PayloadLimits;
 import io.berth.worker.protocol.HaltReason;
@@ -36,6 +36,7 @@ import io.berth.worker.protocol.WorkerOutput;
 import io.berth.worker.protocol.WorkerProtocol;
 import io.berth.worker.protocol.WorkerSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -256,19 +257,6 @@ class PayloadServerTest {
         return work + server.poll() + echo.poll(nowNs) + protocol.poll(nowNs);
     }
 
-    private void await(final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + WAIT_NS;
-        while (!condition.getAsBoolean()) {
-            if (turn() == 0) {
-                Thread.yield();
-            }
-            callersPoll();
-            if (System.nanoTime() - deadlineNs > 0) {
-                fail("not within " + WAIT_NS + " ns");
-            }
-        }
-    }
-
     private final List<Caller> polled = new ArrayList<>();
 
     private void callersPoll() {
@@ -425,5 +413,16 @@ class PayloadServerTest {
             polled.remove(this);
             CloseHelper.quietCloseAll(requests, answersIn);
         }
+    }
+
+    private void await(final BooleanSupplier condition) {
+        Eventually.await(
+                Duration.ofNanos(WAIT_NS),
+                () -> "the callers",
+                () -> {
+                    turn();
+                    callersPoll();
+                },
+                condition);
     }
 }
