@@ -219,8 +219,14 @@ public final class BenchHeartCommand extends ReportingCommand {
                 .column("target", Target::name)
                 .column("bound", Target::bound)
                 .column("measured", Target::measured)
-                .column("", target -> target.met() ? "met" : "MISSED")
+                .column(
+                        "",
+                        target -> "-".equals(target.bound()) ? "" : target.met() ? "met" : "MISSED")
                 .print(out);
+        if (targets.stream().anyMatch(target -> target.measured().contains(" to "))) {
+            out.println(
+                    "A figure is the median of the rounds, with its 90 % interval. Ratios are taken round by round. Only the median is judged.");
+        }
     }
 
     private void writeMarkdown(final HeartReport report) {
