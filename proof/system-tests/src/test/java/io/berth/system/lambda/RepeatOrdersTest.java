@@ -132,7 +132,7 @@ class RepeatOrdersTest {
             assertArrayEquals(RepeatWorld.RESULT, answer.join().orThrow());
             return 200;
         } catch (final CompletionException refused) {
-            return ((LambdaError) refused.getCause()).status();
+            return LambdaError.of(refused.getCause()).status();
         }
     }
 
