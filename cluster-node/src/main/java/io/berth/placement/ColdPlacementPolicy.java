@@ -45,8 +45,6 @@ public interface ColdPlacementPolicy {
         /** Returns whether the start is for an invocation that requests a zone. */
         boolean isZoneAsked();
 
-        boolean isInAskedZone(int candidate);
-
         /** Returns the candidate's zone, 0 to 63. */
         int zone(int candidate);
 

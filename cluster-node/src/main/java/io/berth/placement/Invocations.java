@@ -396,10 +396,6 @@ final class Invocations {
                 cause);
     }
 
-    void reject(final int invocation, final RejectReason reason, final long retryAfterNs) {
-        reject(invocation, reason, retryAfterNs, 0, 0, 0, RejectReason.NONE);
-    }
-
     /** Rejects an invocation whose function was deleted. */
     void rejectDeleted(final int invocation) {
         final long functionId = state.functionId(table.get(invocation, InvocationTable.FUNCTION));

@@ -3,7 +3,6 @@ package io.berth.placement;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.state.FeatureLevel;
-import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.SandboxKind;
 
 /**
@@ -125,10 +124,5 @@ public interface PlacementCommands {
                     0,
                     "");
         }
-    }
-
-    static boolean isFinal(final InvocationState state) {
-        return state.value() >= InvocationState.COMPLETED.value()
-                && state.value() <= InvocationState.REJECTED.value();
     }
 }

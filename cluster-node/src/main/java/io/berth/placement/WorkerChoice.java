@@ -312,11 +312,6 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
     }
 
     @Override
-    public boolean isInAskedZone(final int candidate) {
-        return workers.get(state.candidates.get(candidate), WorkerTable.ZONE) == zone;
-    }
-
-    @Override
     public int worker(final int candidate) {
         return state.candidates.get(candidate);
     }

@@ -59,11 +59,6 @@ class BestOfKPolicyTest {
         }
 
         @Override
-        public boolean isInAskedZone(final int candidate) {
-            return hosts.get(candidate).zone() == ZONE;
-        }
-
-        @Override
         public int candidates() {
             return hosts.size();
         }

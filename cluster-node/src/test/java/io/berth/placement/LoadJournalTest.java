@@ -50,7 +50,7 @@ class LoadJournalTest {
         fleet.cell.pass(20);
         assertWaited(99, RejectReason.NO_CPU, 50, 0);
         assertEquals(97, journal.overview().load().queuedForCpu());
-        assertEquals(97, journal.tenant("acme").overview().functions().get(0).queuedForCpu());
+        assertEquals(97, journal.tenant("acme").overview("").functions().get(0).queuedForCpu());
         for (int i = 0; i < 100; i++) {
             fleet.complete(fleet.placed().get(i));
         }
@@ -252,7 +252,7 @@ class LoadJournalTest {
                 overview.workers().stream().map(ClusterOverview.WorkerUse::cpu).toList());
         assertEquals(
                 overview.workers().get(1).cpu(),
-                journal.tenant("acme").overview().workers().get(0).cpu());
+                journal.tenant("acme").overview("").workers().get(0).cpu());
     }
 
     @Test

@@ -27,6 +27,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * dropped. It is single-threaded: only the polling thread may call its methods.
  */
 public final class ClusterLink implements BalancerSession {
+    private static final long ATTEMPT_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long NEW_LEADER_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int TERM_LENGTH = 128 * 1024;
+
+    /** This is well below a third of the session timeout. */
+    private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long FIRST_RETRY_NS = 50_000_000L;
     private static final long LONGEST_RETRY_NS = 1_000_000_000L;
     private static final long LONGEST_SEEK_RETRY_NS = 4_000_000_000L;
@@ -254,7 +261,7 @@ public final class ClusterLink implements BalancerSession {
             if (cluster != null
                     && !cluster.isClosed()
                     && resume()
-                    && nowNs - lastSentNs > ctx.keepAliveIntervalNs()) {
+                    && nowNs - lastSentNs > KEEP_ALIVE_NS) {
                 // Try only once per interval: during an election nobody receives it.
                 lastSentNs = nowNs;
                 cluster.sendKeepAlive();
@@ -314,7 +321,7 @@ public final class ClusterLink implements BalancerSession {
         cluster = connected;
         // This timeout now applies only to reaching a new leader. With hundreds of sessions some
         // are slow, so allow more time rather than lose the session.
-        cluster.context().messageTimeoutNs(ctx.newLeaderTimeoutNs());
+        cluster.context().messageTimeoutNs(NEW_LEADER_NS);
         unansweredAttempts = 0;
         sessionsTaken = false;
         retryDelayNs = FIRST_RETRY_NS;
@@ -334,8 +341,8 @@ public final class ClusterLink implements BalancerSession {
      */
     private long attemptLimitNs() {
         return unansweredAttempts < HASTY_ATTEMPTS
-                ? Math.min(ctx.hastyAttemptNs(), ctx.messageTimeoutNs())
-                : ctx.messageTimeoutNs();
+                ? Math.min(ctx.hastyAttemptNs(), ATTEMPT_NS)
+                : ATTEMPT_NS;
     }
 
     private void startConnect() {
@@ -351,15 +358,15 @@ public final class ClusterLink implements BalancerSession {
                                     // without its own thread must keep running meanwhile.
                                     .agentInvoker(ctx.aeron().context().driverAgentInvoker())
                                     .ingressEndpoints(endpointsOfThisAttempt())
-                                    .ingressChannel("aeron:udp?term-length=" + ctx.termLength())
+                                    .ingressChannel("aeron:udp?term-length=" + TERM_LENGTH)
                                     .egressChannel(
                                             "aeron:udp?endpoint="
                                                     + ctx.egressAddress()
                                                     + ":0|term-length="
-                                                    + ctx.termLength())
+                                                    + TERM_LENGTH)
                                     .egressStreamId(SessionCredentials.newAnswerStream())
-                                    .messageTimeoutNs(OPEN_LIMIT_NS + ctx.messageTimeoutNs())
-                                    .newLeaderTimeoutNs(ctx.newLeaderTimeoutNs())
+                                    .messageTimeoutNs(OPEN_LIMIT_NS + ATTEMPT_NS)
+                                    .newLeaderTimeoutNs(NEW_LEADER_NS)
                                     .credentialsSupplier(ctx.credentialsSupplier())
                                     .errorHandler(ctx.errorHandler())
                                     .egressListener(egressListener));

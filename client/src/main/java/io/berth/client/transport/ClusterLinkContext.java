@@ -4,7 +4,6 @@ import io.aeron.Aeron;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
 import io.berth.config.IngressEndpoints;
-import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /** Configuration of a {@link ClusterLink}. */
@@ -14,12 +13,8 @@ public final class ClusterLinkContext {
     private String egressAddress;
     private CredentialsSupplier credentialsSupplier = new NullCredentialsSupplier();
     private ErrorHandler errorHandler = error -> {};
-    private long messageTimeoutNs = TimeUnit.SECONDS.toNanos(3);
     private long hastyAttemptNs = Long.MAX_VALUE;
-    private long newLeaderTimeoutNs = TimeUnit.SECONDS.toNanos(10);
-    private long keepAliveIntervalNs = TimeUnit.SECONDS.toNanos(1);
     private long pausesNs;
-    private int termLength = 128 * 1024;
 
     /** Validates the settings and fills in defaults. */
     public ClusterLinkContext conclude() {
@@ -85,19 +80,9 @@ public final class ClusterLinkContext {
         return errorHandler;
     }
 
-    /** Sets the timeout of one connection attempt. */
-    public ClusterLinkContext messageTimeoutNs(final long timeoutNs) {
-        this.messageTimeoutNs = timeoutNs;
-        return this;
-    }
-
-    public long messageTimeoutNs() {
-        return messageTimeoutNs;
-    }
-
     /**
      * Sets a shorter timeout for the first few consecutive attempts, for a peer that must reconnect
-     * within a grace period. The default is {@link #messageTimeoutNs()}.
+     * within a grace period.
      */
     public ClusterLinkContext hastyAttemptNs(final long timeoutNs) {
         this.hastyAttemptNs = timeoutNs;
@@ -106,16 +91,6 @@ public final class ClusterLinkContext {
 
     public long hastyAttemptNs() {
         return hastyAttemptNs;
-    }
-
-    /** Sets how long to wait for a new leader before the session is abandoned. */
-    public ClusterLinkContext newLeaderTimeoutNs(final long timeoutNs) {
-        this.newLeaderTimeoutNs = timeoutNs;
-        return this;
-    }
-
-    public long newLeaderTimeoutNs() {
-        return newLeaderTimeoutNs;
     }
 
     /**
@@ -129,25 +104,5 @@ public final class ClusterLinkContext {
 
     public long pausesNs() {
         return pausesNs;
-    }
-
-    /** Sets the idle time before a keep-alive; well below a third of the session timeout. */
-    public ClusterLinkContext keepAliveIntervalNs(final long intervalNs) {
-        this.keepAliveIntervalNs = intervalNs;
-        return this;
-    }
-
-    public long keepAliveIntervalNs() {
-        return keepAliveIntervalNs;
-    }
-
-    /** Sets the ingress and egress term length in bytes: a power of two, at least 64 KiB. */
-    public ClusterLinkContext termLength(final int length) {
-        this.termLength = length;
-        return this;
-    }
-
-    public int termLength() {
-        return termLength;
     }
 }

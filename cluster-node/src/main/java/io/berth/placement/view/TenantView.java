@@ -128,11 +128,6 @@ public final class TenantView {
         return Optional.of(new FunctionIds(functions.get(base, FunctionTable.NAME), ids));
     }
 
-    /** Returns the overview, in time proportional to the cluster's functions and sandboxes. */
-    public TenantOverview overview() {
-        return overview("");
-    }
-
     /** Like {@link #overview()}, but lists the named function even if the list is full. */
     public TenantOverview overview(final String named) {
         final IntArrayList own =

@@ -167,7 +167,7 @@ class CallJournalTest {
         }
         complete(cold(cell.function("used"), Cell.MAY_WAIT));
 
-        final TenantOverview own = journal.tenant("acme").overview();
+        final TenantOverview own = journal.tenant("acme").overview("");
         assertEquals(List.of(302, 256), List.of(own.functionCount(), own.functions().size()));
         final TenantOverview.Counts counts = own.functions().get(0).counts();
         assertEquals(
@@ -180,7 +180,7 @@ class CallJournalTest {
                         counts.cold()));
         assertEquals(Map.of("used", 1), own.workers().get(0).functions());
 
-        final TenantOverview other = journal.tenant("other").overview();
+        final TenantOverview other = journal.tenant("other").overview("");
         assertEquals(List.of(), other.functions());
         assertEquals(Map.of(), other.workers().get(0).sandboxes());
         assertEquals(0, other.workers().get(0).usedMb());

@@ -1,7 +1,6 @@
 package io.berth.ops.cli;
 
 import io.berth.client.ClusterHandle;
-import io.berth.code.CodeClient;
 import io.berth.control.AnyNode;
 import io.berth.errors.UserError;
 import io.berth.events.EventClient;
@@ -172,12 +171,6 @@ public class ConnectOptions {
 
     public AdminSession connect() {
         return AdminSession.connect(handle(), timeout);
-    }
-
-    /** Returns a client for the nodes' code store. */
-    public CodeClient code() {
-        final ClusterHandle cluster = handle();
-        return new CodeClient(cluster.ingress(), cluster::identity);
     }
 
     /** Returns a client of the event store. An unusable key file fails here. */

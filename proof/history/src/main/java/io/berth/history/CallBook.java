@@ -26,7 +26,6 @@ final class CallBook {
 
     private long asked;
     private long answered;
-    private long placed;
     private long orphans;
     private long latestNs;
     private final List<HistoryViolation> needFault = new ArrayList<>();
@@ -52,10 +51,6 @@ final class CallBook {
 
     long answered() {
         return answered;
-    }
-
-    long placed() {
-        return placed;
     }
 
     /** Returns the number of calls whose client died before they had an outcome. */
@@ -158,7 +153,6 @@ final class CallBook {
                     known.slot,
                     known.sandboxId);
         } else if (same == null) {
-            placed++;
             final Attempt attempt = new Attempt(call, record);
             attempt.sibling = first;
             attempts.put(attempt.token, attempt);

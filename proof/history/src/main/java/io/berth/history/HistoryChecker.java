@@ -73,11 +73,6 @@ public final class HistoryChecker {
         dropped += count;
     }
 
-    /** Returns the number of violations so far. */
-    public long violations() {
-        return violations.total();
-    }
-
     /** Checks the next record. The caller may reuse the object afterwards. */
     public void onRecord(final HistoryRecord record) {
         records++;

@@ -88,10 +88,6 @@ public final class HistoryReader implements AutoCloseable {
         return path;
     }
 
-    public SourceKind kind() {
-        return kind;
-    }
-
     /** Returns the name of the recording process. */
     public String name() {
         return name;

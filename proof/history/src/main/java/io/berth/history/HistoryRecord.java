@@ -17,17 +17,9 @@ public final class HistoryRecord {
     long e;
     long f;
 
-    public RecordKind kind() {
-        return kind;
-    }
-
     /** Returns when the record was written, on the clock that a machine's processes share. */
     public long timeNs() {
         return timeNs;
-    }
-
-    public int source() {
-        return source;
     }
 
     /** Sets all fields except the source and the time. */

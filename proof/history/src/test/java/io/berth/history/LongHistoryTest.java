@@ -77,7 +77,7 @@ class LongHistoryTest {
             for (int i = 0; i < count; i++) {
                 final long call = begunCalls++;
                 client.asked(call, 1, FUNCTION, false, SECOND);
-                client.placed(call, invocation(call), 1 + call, sandbox(call), 0, 9);
+                client.placed(call, invocation(call), 1 + call, sandbox(call), 0, 9, 0);
                 endedCalls++;
                 answer(call);
             }
@@ -87,14 +87,14 @@ class LongHistoryTest {
             final long call = begunCalls++;
             final long token = 1 + call;
             client.asked(call, 1, FUNCTION, false, SECOND);
-            client.placed(call, invocation(call), token, sandbox(call), 0, 9);
+            client.placed(call, invocation(call), token, sandbox(call), 0, 9, 0);
             worker(call).began(token, invocation(call), 1, sandbox(call), 0, FUNCTION, SECOND);
         }
 
         void end() {
             final long call = endedCalls++;
             final long token = 1 + call;
-            worker(call).ended(token, RunOutcome.COMPLETED, call);
+            worker(call).ended(token, 0, RunOutcome.COMPLETED, call);
             answer(call);
         }
 
@@ -107,7 +107,8 @@ class LongHistoryTest {
                     invocation(call),
                     1 + call,
                     call,
-                    FUNCTION);
+                    FUNCTION,
+                    0);
         }
 
         void calls(final int count) {

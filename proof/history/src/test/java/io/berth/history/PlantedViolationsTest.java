@@ -191,7 +191,7 @@ class PlantedViolationsTest {
                         s -> {
                             final Told call = s.call().placed(Story.B0, 0);
                             call.began(s.worker1, Story.B0, 0, Story.RESERVED);
-                            s.worker1.ended(call.token, RunOutcome.COMPLETED, Story.RESULT + 1);
+                            s.worker1.ended(call.token, 0, RunOutcome.COMPLETED, Story.RESULT + 1);
                             call.ran(RunOutcome.COMPLETED, Story.RESERVED);
                         }),
                 plant(
@@ -328,7 +328,7 @@ class PlantedViolationsTest {
                                     0,
                                     Story.RESERVED,
                                     Story.TIMEOUT_NS);
-                            s.worker1.ended(0x7777, RunOutcome.COMPLETED, Story.RESULT);
+                            s.worker1.ended(0x7777, 0, RunOutcome.COMPLETED, Story.RESULT);
                         }),
                 plant(
                         Promise.PLACED_BEFORE_BEGUN,
@@ -349,7 +349,7 @@ class PlantedViolationsTest {
                         s -> {
                             final Told one = s.call().placed(Story.B0, 0);
                             final Told two = s.call();
-                            s.client.placed(two.call, one.invocation, one.token, Story.B0, 0, 9);
+                            s.client.placed(two.call, one.invocation, one.token, Story.B0, 0, 9, 0);
                             two.notRun();
                             one.began(s.worker1, Story.B0, 0, Story.RESERVED)
                                     .ended(s.worker1, RunOutcome.COMPLETED)
@@ -505,7 +505,7 @@ class PlantedViolationsTest {
                         Promise.SOUND_RECORDS,
                         "what does not run is stuck",
                         "token 0x3 is reported as stuck or abandoned but is not running",
-                        s -> s.worker1.stuck(3, RunOutcome.TIMED_OUT, 0)),
+                        s -> s.worker1.stuck(3, 0, RunOutcome.TIMED_OUT, 0)),
                 plant(
                         Promise.RAN_AS_TOLD,
                         "a stuck run ends otherwise than its caller was told",
@@ -513,7 +513,7 @@ class PlantedViolationsTest {
                         s -> {
                             final Told call = s.call().placed(Story.B0, 0);
                             call.began(s.worker1, Story.B0, 0, Story.RESERVED);
-                            s.worker1.stuck(call.token, RunOutcome.TIMED_OUT, Story.RESULT);
+                            s.worker1.stuck(call.token, 0, RunOutcome.TIMED_OUT, Story.RESULT);
                             call.ran(RunOutcome.TIMED_OUT, Story.RESERVED)
                                     .ended(s.worker1, RunOutcome.COMPLETED);
                         }));

@@ -149,7 +149,7 @@ final class RandomStory {
         } else if (!call.ended) {
             call.ended = true;
             call.outcome = RunOutcome.of(1 + random.nextInt(4));
-            call.worker.history.ended(call.token, call.outcome, call.token);
+            call.worker.history.ended(call.token, 0, call.outcome, call.token);
             call.worker.idle.add(call.sandbox);
         } else if (random.nextInt(20) == 0) {
             history.client.answered(
@@ -160,7 +160,8 @@ final class RandomStory {
                     call.invocation,
                     call.token,
                     0,
-                    FUNCTION);
+                    FUNCTION,
+                    0);
             open.remove(call);
         } else {
             history.client.answered(
@@ -171,7 +172,8 @@ final class RandomStory {
                     call.invocation,
                     call.token,
                     call.token,
-                    FUNCTION);
+                    FUNCTION,
+                    0);
             open.remove(call);
         }
     }
@@ -199,7 +201,7 @@ final class RandomStory {
         call.worker = worker;
         call.sandbox = worker.idle.remove(random.nextInt(worker.idle.size()));
         call.token = ++tokens;
-        history.client.placed(call.call, call.invocation, call.token, call.sandbox, 0, 1);
+        history.client.placed(call.call, call.invocation, call.token, call.sandbox, 0, 1, 0);
     }
 
     private void end(final Open call, final CallEnd end) {
@@ -210,6 +212,7 @@ final class RandomStory {
                 RunOutcome.NONE,
                 call.invocation,
                 call.token,
+                0,
                 0,
                 0);
         open.remove(call);

@@ -27,7 +27,7 @@ class StoppedProcessTest {
         final long sandbox = 0xA0 + call;
         worker.sandboxStarted(sandbox, FUNCTION, 1);
         history.client.asked(call, 1, FUNCTION, false, SECOND);
-        history.client.placed(call, call, TOKEN + call, sandbox, 0, 9);
+        history.client.placed(call, call, TOKEN + call, sandbox, 0, 9, 0);
         worker.began(TOKEN + call, call, 1, sandbox, 0, FUNCTION, SECOND);
     }
 
@@ -35,7 +35,7 @@ class StoppedProcessTest {
     private void getStuck() {
         history.drill.limit(LimitKind.FUNCTION, FUNCTION, TENANT, 1, LimitPhase.IN_FORCE);
         begins(stuck, 1);
-        stuck.stuck(TOKEN + 1, RunOutcome.TIMED_OUT, 0);
+        stuck.stuck(TOKEN + 1, 0, RunOutcome.TIMED_OUT, 0);
     }
 
     private long beyondTheLimit() {

@@ -62,7 +62,7 @@ final class Story {
                 invocation = ++invocations;
             }
             token = ++tokens;
-            client.placed(call, invocation, token, sandbox, slot, 9);
+            client.placed(call, invocation, token, sandbox, slot, 9, 0);
             return this;
         }
 
@@ -78,7 +78,7 @@ final class Story {
         }
 
         Told ended(final History worker, final RunOutcome outcome) {
-            worker.ended(token, outcome, RESULT);
+            worker.ended(token, 0, outcome, RESULT);
             return this;
         }
 
@@ -91,7 +91,8 @@ final class Story {
                     invocation,
                     token,
                     RESULT,
-                    function);
+                    function,
+                    0);
             return this;
         }
 
@@ -104,13 +105,14 @@ final class Story {
                     invocation,
                     token,
                     0,
+                    0,
                     0);
             return this;
         }
 
         Told unknown(final AnswerReason reason) {
             client.answered(
-                    call, CallEnd.UNKNOWN, reason, RunOutcome.NONE, invocation, token, 0, 0);
+                    call, CallEnd.UNKNOWN, reason, RunOutcome.NONE, invocation, token, 0, 0, 0);
             return this;
         }
 
@@ -162,7 +164,7 @@ final class Story {
         late.unknown(AnswerReason.DEADLINE);
         late.began(worker1, B0, 0, RESERVED).ended(worker1, RunOutcome.CANCELLED);
         final Told stuck = call().placed(A1, 0).began(worker0, A1, 0, FREE);
-        worker0.stuck(stuck.token, RunOutcome.TIMED_OUT, RESULT);
+        worker0.stuck(stuck.token, 0, RunOutcome.TIMED_OUT, RESULT);
         stuck.ran(RunOutcome.TIMED_OUT, FREE).ended(worker0, RunOutcome.TIMED_OUT);
         worker0.sandboxStopped(A1, FREE, StopReason.COMMANDED);
         lowerAndRaise();
@@ -199,7 +201,7 @@ final class Story {
                 .began(worker0, C1, 0, FREE)
                 .ended(worker0, RunOutcome.COMPLETED)
                 .ran(RunOutcome.COMPLETED, FREE);
-        worker1.ended(again.token - 1, RunOutcome.TIMED_OUT, RESULT);
+        worker1.ended(again.token - 1, 0, RunOutcome.TIMED_OUT, RESULT);
         return this;
     }
 

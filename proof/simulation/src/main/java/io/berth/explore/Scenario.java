@@ -119,10 +119,6 @@ public final class Scenario {
         return this;
     }
 
-    int mostOf(final Fault fault) {
-        return faults.getOrDefault(fault, 0);
-    }
-
     /** Returns cluster settings with small tables and durations proportional to the defaults. */
     ClusterSettings cell() {
         return ClusterSettings.defaults(11, 22, 33)

@@ -44,10 +44,6 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
         return sandboxes;
     }
 
-    int life() {
-        return life;
-    }
-
     @Override
     public String name() {
         return name;

@@ -89,10 +89,6 @@ final class SmallWorld {
         return workers;
     }
 
-    List<SmallPeer> peers() {
-        return peers;
-    }
-
     SmallClient client(final int index) {
         return clients.get(index);
     }

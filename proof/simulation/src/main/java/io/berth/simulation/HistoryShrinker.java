@@ -23,7 +23,6 @@ public final class HistoryShrinker {
     private final long budgetNs;
     private final Consumer<SimulationHistory> progress;
     private long endNs;
-    private long runs;
     private SimulationFailure best;
     private String kind;
 
@@ -41,11 +40,6 @@ public final class HistoryShrinker {
         this.clockNs = clockNs;
         this.budgetNs = budgetNs;
         this.progress = progress;
-    }
-
-    /** Returns the number of simulations run so far. */
-    public long runs() {
-        return runs;
     }
 
     /** Returns the shortest history found that reproduces the failure. */
@@ -146,7 +140,6 @@ public final class HistoryShrinker {
     }
 
     private SimulationFailure run(final SimulationSettings settings) {
-        runs++;
         try {
             new Simulation(settings, tampering.get()).run();
             return null;

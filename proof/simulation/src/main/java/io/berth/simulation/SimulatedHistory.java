@@ -53,7 +53,6 @@ public final class SimulatedHistory {
     private final Map<Long, Long> functions = new TreeMap<>();
 
     private int parts;
-    private HistoryReport report;
 
     SimulatedHistory(final VirtualTime time) {
         this.time = time;
@@ -127,15 +126,10 @@ public final class SimulatedHistory {
     /** Checks the final history; throws {@link CheckFailure} if it breaks a guarantee. */
     void finish() {
         operator.quiet();
-        report = checker.finish();
+        final HistoryReport report = checker.finish();
         if (!report.holds()) {
             throw new CheckFailure(report.complaint());
         }
-    }
-
-    /** Returns the checker's report, or null before {@link #finish()}. */
-    HistoryReport report() {
-        return report;
     }
 
     // ---- client records

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
 class DiskDrillsTest {
-    private static final DrillSettings SETTINGS = DrillSettings.defaults().withRate(20);
+    private static final DrillSettings SETTINGS = DrillAssert.atRate(20);
 
     @Test
     @Timeout(300)

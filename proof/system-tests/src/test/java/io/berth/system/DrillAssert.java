@@ -24,10 +24,17 @@ final class DrillAssert {
             final Drill drill, final int ratePerSecond, final LocalCluster cluster) {
         assertPasses(
                 drill,
-                DrillSettings.defaults()
-                        .withRate(ratePerSecond)
-                        .withWorkers(cluster == null ? 1 : cluster.workers().size())
-                        .withTimesMeasuredOnly(),
+                new DrillSettings(
+                        "default",
+                        ratePerSecond,
+                        1,
+                        3,
+                        cluster == null ? 1 : cluster.workers().size(),
+                        5,
+                        null,
+                        false,
+                        1,
+                        false),
                 cluster);
     }
 
@@ -40,5 +47,10 @@ final class DrillAssert {
         }
         assertEquals(List.of(), report.violations(), () -> String.join("\n", steps));
         assertTrue(report.passed(), () -> String.join("\n", steps));
+    }
+
+    /** Returns the settings for three nodes and three workers, whose times are judged. */
+    static DrillSettings atRate(final int perSecond) {
+        return new DrillSettings("default", perSecond, 1, 3, 3, 5, null, true, 1, false);
     }
 }

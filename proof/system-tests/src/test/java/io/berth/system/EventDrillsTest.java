@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("long")
 @Tag("concurrent")
 class EventDrillsTest {
-    private static final DrillSettings SETTINGS = DrillSettings.defaults().withRate(50);
+    private static final DrillSettings SETTINGS = DrillAssert.atRate(50);
 
     @Test
     @Timeout(400)

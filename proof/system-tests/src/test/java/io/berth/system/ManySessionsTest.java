@@ -17,7 +17,6 @@ import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.drill.ClientDrills;
-import io.berth.proof.harness.DrillSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +34,7 @@ class ManySessionsTest {
     @Test
     @Timeout(180)
     void shouldServeEverySessionAgainWhenTheLeaderDies() {
-        assertPasses(
-                ClientDrills.sessions(List.of(50)), DrillSettings.defaults().withRate(100), null);
+        assertPasses(ClientDrills.sessions(List.of(50)), DrillAssert.atRate(100), null);
     }
 
     @Test

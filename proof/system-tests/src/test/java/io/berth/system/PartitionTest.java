@@ -22,7 +22,7 @@ class PartitionTest {
         Assumptions.assumeTrue(reason.isEmpty(), () -> "skipped: " + reason.orElseThrow());
         assertPasses(
                 PartitionDrill.of(List.of("leader-minority", "worker-within-grace")),
-                DrillSettings.defaults().withRate(50).withRounds(0, 1).withTimesMeasuredOnly(),
+                new DrillSettings("default", 50, 1, 3, 3, 0, null, false, 1, false),
                 null);
     }
 }

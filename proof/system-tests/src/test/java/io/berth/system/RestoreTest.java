@@ -3,7 +3,6 @@ package io.berth.system;
 import static io.berth.system.DrillAssert.assertPasses;
 
 import io.berth.proof.drill.RestoreDrill;
-import io.berth.proof.harness.DrillSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +13,6 @@ class RestoreTest {
     @Test
     @Timeout(240)
     void shouldServeAgainUnderARaisedEpochWithoutAnyNumberTwice() {
-        assertPasses(RestoreDrill.of(false), DrillSettings.defaults().withRate(100), null);
+        assertPasses(RestoreDrill.of(false), DrillAssert.atRate(100), null);
     }
 }

@@ -45,7 +45,7 @@ class WorkerLossTest {
     void shouldTellLostAndTakeBackAWorkerThatStallsPastItsGrace() {
         assertPasses(
                 WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)),
-                DrillSettings.defaults().withRate(RATE).withTimesMeasuredOnly().withTransfers(),
+                new DrillSettings("default", RATE, 1, 3, 3, 5, null, false, 1, true),
                 fleet.cluster);
     }
 

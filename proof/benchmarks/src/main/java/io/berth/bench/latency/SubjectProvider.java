@@ -6,9 +6,6 @@ import java.util.Optional;
 public interface SubjectProvider {
     String name();
 
-    /** Returns a one-line description for the list of subjects. */
-    String about();
-
     /** Returns why the subject can't run on this machine, or empty if it can. */
     default Optional<String> missing() {
         return Optional.empty();

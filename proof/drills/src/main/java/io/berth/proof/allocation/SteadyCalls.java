@@ -31,7 +31,6 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
     private int function;
     private long sent;
     private long completed;
-    private long endedOtherwise;
 
     SteadyCalls(final String ingress, final Duration connectLimit, final long runNs) {
         payload.putLong(0, runNs, ByteOrder.LITTLE_ENDIAN);
@@ -106,16 +105,10 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
         return completed;
     }
 
-    long endedOtherwise() {
-        return endedOtherwise;
-    }
-
     @Override
     public void onCallEnded(final CallOutcome outcome) {
         if (outcome.end() == ClientEnd.RAN) {
             completed++;
-        } else {
-            endedOtherwise++;
         }
     }
 

@@ -42,6 +42,8 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 if a guarantee is violated. Drills that cannot run here are skipped."
         })
 public final class DrillCommand extends ReportingCommand implements ProofCommand {
+    private static final int DEFAULT_ROUNDS = 5;
+
     private static final String ALL = "all";
     private static final String LIST = "list";
 
@@ -191,7 +193,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                         seed,
                         3,
                         3,
-                        roundsOr(DrillSettings.defaults().rounds()),
+                        roundsOr(DEFAULT_ROUNDS),
                         keep == null ? null : directory(),
                         !measuresOnly,
                         perSandbox,

@@ -17,15 +17,11 @@ public final class Subjects {
     private final Map<String, SubjectProvider> byName = new LinkedHashMap<>();
 
     public Subjects() {
-        add(
-                new Own(
-                        "udp",
-                        "baseline: Aeron UDP ping-pong, with three nodes running",
-                        UdpSubject::new));
-        add(new Own("echo", "baseline: a bare Aeron Cluster that echoes", ClusterSubject::echo));
-        add(new Own("decision", "Invoke until Placed, and Completed", ClusterSubject::decision));
-        add(new Own("invoke", "the whole call, with an empty handler", InvokeSubject::invoke));
-        add(new Own("booked", "the whole call, on a booked slot", InvokeSubject::booked));
+        add(new Own("udp", UdpSubject::new));
+        add(new Own("echo", ClusterSubject::echo));
+        add(new Own("decision", ClusterSubject::decision));
+        add(new Own("invoke", InvokeSubject::invoke));
+        add(new Own("booked", InvokeSubject::booked));
         ServiceLoader.load(SubjectProvider.class).forEach(this::add);
     }
 
@@ -70,7 +66,7 @@ public final class Subjects {
     }
 
     /** A built-in subject. */
-    private record Own(String name, String about, Function<SubjectContext, Subject> maker)
+    private record Own(String name, Function<SubjectContext, Subject> maker)
             implements SubjectProvider {
         @Override
         public Subject create(final SubjectContext context) {

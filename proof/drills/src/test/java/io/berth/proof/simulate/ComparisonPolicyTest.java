@@ -122,11 +122,6 @@ class ComparisonPolicyTest {
         }
 
         @Override
-        public boolean isInAskedZone(final int candidate) {
-            return false;
-        }
-
-        @Override
         public int zone(final int candidate) {
             return 0;
         }

@@ -76,17 +76,6 @@ public abstract class History implements AutoCloseable {
         append(RecordKind.ASKED, safeToRepeat ? 1 : 0, call, client, functionId, deadlineNs, 0, 0);
     }
 
-    /** Records that a call's payload is about to be sent to a worker, once per placement token. */
-    public final void placed(
-            final long call,
-            final long invocationId,
-            final long token,
-            final long sandboxId,
-            final int slot,
-            final long workerId) {
-        placed(call, invocationId, token, sandboxId, slot, workerId, 0);
-    }
-
     /**
      * Records that a call's payload is about to be sent, once per token and run number.
      *
@@ -101,27 +90,6 @@ public abstract class History implements AutoCloseable {
             final long workerId,
             final long run) {
         append(RecordKind.PLACED, slot, call, invocationId, token, sandboxId, workerId, run);
-    }
-
-    /**
-     * Records the outcome that is reported to the caller.
-     *
-     * @param outcome how the run finished if {@code end} is RAN, otherwise NONE.
-     * @param invocationId the ID of the call's last request, or 0 if unknown.
-     * @param token the token of the call's last placement, or 0.
-     * @param resultHash the {@link ResultHash} of the result, or 0 if there is none to compare.
-     * @param functionId the function's ID, or 0 if it never became known.
-     */
-    public final void answered(
-            final long call,
-            final CallEnd end,
-            final AnswerReason reason,
-            final RunOutcome outcome,
-            final long invocationId,
-            final long token,
-            final long resultHash,
-            final long functionId) {
-        answered(call, end, reason, outcome, invocationId, token, resultHash, functionId, 0);
     }
 
     /** Records a call's outcome. {@code run} is its number within a booking, or 0 without one. */
@@ -209,11 +177,6 @@ public abstract class History implements AutoCloseable {
                 timeoutNs);
     }
 
-    /** Records a run that ignores its interrupt and keeps its slot, and its caller's outcome. */
-    public final void stuck(final long token, final RunOutcome told, final long resultHash) {
-        stuck(token, 0, told, resultHash);
-    }
-
     /** Records a stuck run. {@code run} is its number within a booking, or 0 without one. */
     public final void stuck(
             final long token, final long run, final RunOutcome told, final long resultHash) {
@@ -227,11 +190,6 @@ public abstract class History implements AutoCloseable {
     public final void givenUp(
             final long token, final long run, final RunOutcome told, final long resultHash) {
         append(RecordKind.GIVEN_UP, told.code(), token, resultHash, run, 0, 0, 0);
-    }
-
-    /** Records a finished run. A stuck run finishes with the outcome that its caller received. */
-    public final void ended(final long token, final RunOutcome outcome, final long resultHash) {
-        ended(token, 0, outcome, resultHash);
     }
 
     /** Records a finished run. {@code run} is its number within a booking, or 0 without one. */

@@ -17,9 +17,4 @@ public record Launch(
         SandboxSpec spec,
         Interpreter interpreter,
         Map<String, DerivedFile> missing,
-        SparePlan spare) {
-    /** Describes a start that misses no derived file, and uses no spare. */
-    public Launch(final GuestSpec guest, final SandboxSpec spec, final Interpreter interpreter) {
-        this(guest, spec, interpreter, Map.of(), null);
-    }
-}
+        SparePlan spare) {}

@@ -15,8 +15,6 @@ import io.grpc.Channel;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Places calls on one function's warm sandboxes, with the state kept in etcd. Thread-safe.
@@ -231,10 +229,5 @@ final class EtcdPlacement {
                         RequestOp.newBuilder()
                                 .setRequestRange(RangeRequest.newBuilder().setKey(sandbox.key)))
                 .build();
-    }
-
-    /** Returns every sandbox, busy or idle, as this balancer last saw it. */
-    List<Sandbox> sandboxes() {
-        return new ArrayList<>(List.of(sandboxes));
     }
 }

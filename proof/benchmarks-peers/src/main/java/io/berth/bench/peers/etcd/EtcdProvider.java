@@ -13,11 +13,6 @@ public final class EtcdProvider implements SubjectProvider {
     }
 
     @Override
-    public String about() {
-        return "placement kept in etcd, 3 members, one transaction a decision";
-    }
-
-    @Override
     public Optional<String> missing() {
         return EtcdBinary.find().isPresent()
                 ? Optional.empty()

@@ -12,11 +12,6 @@ public final class JraftProvider implements SubjectProvider {
     }
 
     @Override
-    public String about() {
-        return "the same state machine behind SOFAJRaft, 3 peers";
-    }
-
-    @Override
     public Subject create(final SubjectContext context) {
         return new JraftSubject(context);
     }

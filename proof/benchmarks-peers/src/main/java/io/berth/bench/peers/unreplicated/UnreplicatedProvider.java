@@ -12,11 +12,6 @@ public final class UnreplicatedProvider implements SubjectProvider {
     }
 
     @Override
-    public String about() {
-        return "the same state machine in one process behind plain Aeron: no log, no replicas";
-    }
-
-    @Override
     public Subject create(final SubjectContext context) {
         return new UnreplicatedSubject(context);
     }
