@@ -9,9 +9,8 @@ import io.berth.placement.snapshot.SnapshotSink;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.OnBehalfOfDecoder;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.storage.Sha256;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -140,12 +139,6 @@ final class AuditRecorder implements AuditRecords.Reader {
 
     /** The hash is cryptographic, so that a sender cannot disguise a change as a retry. */
     private static long fingerprint(final String sender, final byte[] message) {
-        try {
-            final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update(sender.getBytes(UTF_8));
-            return ByteBuffer.wrap(sha256.digest(message)).getLong();
-        } catch (final NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return ByteBuffer.wrap(Sha256.bytesOf(sender.getBytes(UTF_8), message)).getLong();
     }
 }

@@ -1,12 +1,8 @@
 package io.berth.wire;
 
+import io.berth.storage.Sha256;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /**
  * Handles the jar digest at the end of a function's code reference: {@code
@@ -21,16 +17,7 @@ public final class CodeContent {
 
     /** Returns the first bytes of the jar's SHA-256 digest, in hexadecimal. */
     public static String of(final Path jar) throws IOException {
-        try (InputStream in = Files.newInputStream(jar)) {
-            final MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            final byte[] buffer = new byte[1 << 16];
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                sha256.update(buffer, 0, count);
-            }
-            return HexFormat.of().formatHex(sha256.digest(), 0, DIGEST_BYTES);
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this Java runtime has no SHA-256", ex);
-        }
+        return Sha256.of(jar).substring(0, 2 * DIGEST_BYTES);
     }
 
     /** Appends a digest to a code reference. */

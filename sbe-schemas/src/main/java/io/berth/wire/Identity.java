@@ -3,6 +3,7 @@ package io.berth.wire;
 import io.berth.config.TextFile;
 import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
+import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -180,7 +181,7 @@ public final class Identity {
         final byte[] own = publicKey.bytes();
         final byte[] theirs = other.bytes();
         final boolean isFirst = Arrays.compareUnsigned(own, theirs) < 0;
-        final byte[] both = sha256(isFirst ? own : theirs, isFirst ? theirs : own);
+        final byte[] both = Sha256.bytesOf(isFirst ? own : theirs, isFirst ? theirs : own);
         try {
             // Derive the private scalar with which Ed25519 signs (RFC 8032).
             final byte[] scalar =
@@ -196,7 +197,7 @@ public final class Identity {
             return new KeyFile.Entry(
                     workerName,
                     AGREED | Integer.toUnsignedLong(ByteBuffer.wrap(both).getInt()),
-                    sha256(label("placement"), agreement.generateSecret(), both));
+                    Sha256.bytesOf(label("placement"), agreement.generateSecret(), both));
         } catch (final GeneralSecurityException | ArithmeticException ex) {
             throw new IllegalArgumentException("key agreement failed with " + other, ex);
         }
@@ -204,18 +205,6 @@ public final class Identity {
 
     static byte[] label(final String purpose) {
         return ("berth " + purpose + '\0').getBytes(StandardCharsets.UTF_8);
-    }
-
-    static byte[] sha256(final byte[]... parts) {
-        try {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (final byte[] part : parts) {
-                digest.update(part);
-            }
-            return digest.digest();
-        } catch (final GeneralSecurityException ex) {
-            throw unsupported(ex);
-        }
     }
 
     private static IllegalStateException unsupported(final GeneralSecurityException cause) {

@@ -1,9 +1,9 @@
 package io.berth.wire;
 
+import io.berth.storage.Sha256;
 import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -29,20 +29,12 @@ public final class PlacementMac {
     private static final byte INNER_PAD = 0x36;
     private static final byte OUTER_PAD = 0x5c;
 
-    private final MessageDigest sha256;
+    private final MessageDigest sha256 = Sha256.start();
     private final byte[] message = new byte[MESSAGE_LENGTH];
     private final UnsafeBuffer messageBuffer = new UnsafeBuffer(message);
     private final byte[] pad = new byte[HASH_BLOCK_LENGTH];
     private final byte[] hash = new byte[HASH_LENGTH];
     private final byte[] expected = new byte[MAC_LENGTH];
-
-    public PlacementMac() {
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this Java runtime has no SHA-256", ex);
-        }
-    }
 
     /**
      * Computes the certificate of a placement. {@code cellEpoch}, {@code sandboxSlot} and {@code

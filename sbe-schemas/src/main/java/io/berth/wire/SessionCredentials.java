@@ -1,5 +1,6 @@
 package io.berth.wire;
 
+import io.berth.storage.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -120,7 +121,7 @@ public final class SessionCredentials {
 
     /** Hashes the random ticket with which a peer proves to a new leader that it owns a session. */
     public static byte[] hash(final UUID ticket) {
-        return Identity.sha256(
+        return Sha256.bytesOf(
                 ByteBuffer.allocate(2 * Long.BYTES)
                         .putLong(ticket.getMostSignificantBits())
                         .putLong(ticket.getLeastSignificantBits())

@@ -2,13 +2,13 @@ package io.berth.node.access;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.media.UdpChannel;
+import io.berth.code.FileTrees;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.node.member.AccessSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.node.member.NodeLocks;
 import io.berth.transport.SourceFilter;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -84,7 +84,7 @@ public final class MemberSources implements SourceFilter {
             }
             Files.write(mark, new byte[0]);
         } catch (final IOException failure) {
-            log.accept("warning: " + mark + " can't be written: " + NodeLocks.reason(failure));
+            log.accept("warning: " + mark + " can't be written: " + FileTrees.reason(failure));
         }
         return wasEmpty;
     }

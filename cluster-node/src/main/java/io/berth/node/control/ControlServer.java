@@ -2,6 +2,7 @@ package io.berth.node.control;
 
 import com.sun.net.httpserver.HttpServer;
 import io.berth.cluster.ServiceWindow;
+import io.berth.code.FileTrees;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlRoute;
 import io.berth.control.EventStoreAddress;
@@ -12,7 +13,6 @@ import io.berth.metrics.HttpServers;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.node.member.NodeLocks;
 import io.berth.node.repair.MajoritySync;
 import io.berth.node.storage.CodeKeeper;
 import java.io.IOException;
@@ -132,7 +132,7 @@ public final class ControlServer implements AutoCloseable {
 
     private static String reason(final Exception failure) {
         return failure instanceof FileSystemException file
-                ? file.getFile() + ": " + NodeLocks.reason(file)
+                ? file.getFile() + ": " + FileTrees.reason(file)
                 : String.valueOf(failure.getMessage());
     }
 

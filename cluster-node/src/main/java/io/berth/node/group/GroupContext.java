@@ -15,7 +15,6 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.security.Authenticator;
-import io.berth.cluster.NodeStorage;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.ServiceProgress;
 import io.berth.cluster.SessionLimits;
@@ -50,7 +49,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.AgentInvoker;
@@ -63,7 +61,7 @@ import org.agrona.concurrent.SystemNanoClock;
 /**
  * Configures Aeron for a member of any Raft group. Component contexts require {@link #conclude()}.
  */
-public class GroupContext implements MemberContext {
+public class GroupContext extends MemberContext {
     private static final boolean FOLLOWS_LEVELS = TermVersionCheck.install();
 
     /** The maximum frame length in bytes. It fits an MTU of 1500, with space for tunnel headers. */
@@ -72,30 +70,21 @@ public class GroupContext implements MemberContext {
     private static final int DATA_HEADER_LENGTH = 32;
     private static final int SESSION_HEADER_LENGTH = 32;
 
-    private final NodeConfiguration configuration;
-    private Consumer<String> log = line -> {};
-    private Runnable terminationHook = () -> {};
-    private Runnable restartHook = () -> terminationHook.run();
     private boolean isRecovered;
     private NodeIntegrity integrity;
-    private final NodeStorage storage = new NodeStorage();
     protected final SessionLimits sessionLimits;
     private final NewLeaderGrace grace;
-    private NodeAccess access;
     private IngressGuard guard;
-    private boolean keepsStorage = true;
-    private long snapshotPauseNs = TimeUnit.SECONDS.toNanos(30);
     private boolean concluded;
     private NodeWaits waits;
     private SetupRepeater setupRepeater;
-    private ErrorHandler errorHandler;
     private DriverDirectory driverDirectory;
     private File marksDir;
     private LoggedVersion version;
     private HostedService hosted;
 
     public GroupContext(final NodeConfiguration configuration) {
-        this.configuration = configuration;
+        super(configuration);
         sessionLimits = new SessionLimits(configuration.maxSessions());
         grace =
                 new NewLeaderGrace(
@@ -103,11 +92,6 @@ public class GroupContext implements MemberContext {
                         sessionLimits::isTakenOver,
                         ProcessClock.INSTANCE::timeNs,
                         configuration.failover().heartbeatTimeoutNs());
-    }
-
-    @Override
-    public NodeConfiguration configuration() {
-        return configuration;
     }
 
     /** Hosts another group's state machine, whose members accept the given keys. */
@@ -140,11 +124,6 @@ public class GroupContext implements MemberContext {
         return this;
     }
 
-    @Override
-    public Consumer<String> log() {
-        return log;
-    }
-
     /** Sets the hook that any thread runs when a component stops unexpectedly. */
     public GroupContext terminationHook(final Runnable terminationHook) {
         this.terminationHook = terminationHook;
@@ -155,11 +134,6 @@ public class GroupContext implements MemberContext {
     public GroupContext restartHook(final Runnable hook) {
         restartHook = hook;
         return this;
-    }
-
-    @Override
-    public Runnable restartHook() {
-        return restartHook;
     }
 
     /** Skips recovery, because {@link NodeRejoin} has already checked the data. */
@@ -183,44 +157,16 @@ public class GroupContext implements MemberContext {
         return integrity;
     }
 
-    @Override
-    public Runnable terminationHook() {
-        return terminationHook;
-    }
-
     /** Sets whether the node manages snapshots and disk space automatically. */
     public GroupContext keepsStorage(final boolean keepsStorage) {
         this.keepsStorage = keepsStorage;
         return this;
     }
 
-    @Override
-    public boolean keepsStorage() {
-        return keepsStorage;
-    }
-
     /** Sets how long a new leader delays snapshots, while peers return and the JIT warms up. */
     public GroupContext snapshotPauseNs(final long snapshotPauseNs) {
         this.snapshotPauseNs = snapshotPauseNs;
         return this;
-    }
-
-    @Override
-    public long snapshotPauseNs() {
-        return snapshotPauseNs;
-    }
-
-    @Override
-    public synchronized NodeAccess access() {
-        if (access == null) {
-            access = new NodeAccess(configuration, log);
-        }
-        return access;
-    }
-
-    @Override
-    public NodeStorage storage() {
-        return storage;
     }
 
     /** Supplies an already locked driver directory. Otherwise the launch locks it. */
@@ -284,11 +230,6 @@ public class GroupContext implements MemberContext {
     /** Returns the repeater, which must be polled on the media driver's sender thread. */
     public SetupRepeater setupRepeater() {
         return setupRepeater;
-    }
-
-    @Override
-    public ErrorHandler errorHandler() {
-        return errorHandler;
     }
 
     /** Returns an idle strategy for a thread on the message path. */

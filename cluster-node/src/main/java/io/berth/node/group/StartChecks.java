@@ -1,8 +1,8 @@
 package io.berth.node.group;
 
+import io.berth.code.FileTrees;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
 import java.io.IOException;
@@ -50,7 +50,7 @@ final class StartChecks {
                         what + (foreign ? " is not an address of this machine" : " is in use"));
             } catch (final IOException e) {
                 throw NodeStartException.badEnvironment(
-                        what + " can't be bound: " + NodeLocks.reason(e));
+                        what + " can't be bound: " + FileTrees.reason(e));
             }
         }
     }
@@ -71,7 +71,7 @@ final class StartChecks {
                     "berth.aeron.dir: the space of "
                             + directory
                             + " can't be read: "
-                            + NodeLocks.reason(e));
+                            + FileTrees.reason(e));
         }
         if (usable < needed) {
             throw NodeStartException.badEnvironment(

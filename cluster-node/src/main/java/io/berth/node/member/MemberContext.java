@@ -3,33 +3,69 @@ package io.berth.node.member;
 import io.berth.cluster.NodeStorage;
 import io.berth.cluster.ServiceProgress;
 import io.berth.cluster.ServiceWindow;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 
 /** What the background threads of a member need, in any Raft group. */
-public interface MemberContext {
-    NodeConfiguration configuration();
+public abstract class MemberContext {
+    protected final NodeConfiguration configuration;
+    protected Consumer<String> log = line -> {};
+    protected NodeAccess access;
+    protected final NodeStorage storage = new NodeStorage();
+    protected ErrorHandler errorHandler;
+    protected Runnable terminationHook = () -> {};
+    protected Runnable restartHook = () -> terminationHook.run();
+    protected boolean keepsStorage = true;
+    protected long snapshotPauseNs = TimeUnit.SECONDS.toNanos(30);
 
-    Consumer<String> log();
+    protected MemberContext(final NodeConfiguration configuration) {
+        this.configuration = configuration;
+    }
 
-    NodeAccess access();
+    public NodeConfiguration configuration() {
+        return configuration;
+    }
 
-    NodeStorage storage();
+    public Consumer<String> log() {
+        return log;
+    }
 
-    ErrorHandler errorHandler();
+    public synchronized NodeAccess access() {
+        if (access == null) {
+            access = new NodeAccess(configuration, log);
+        }
+        return access;
+    }
 
-    Runnable terminationHook();
+    public NodeStorage storage() {
+        return storage;
+    }
 
-    Runnable restartHook();
+    public ErrorHandler errorHandler() {
+        return errorHandler;
+    }
 
-    boolean keepsStorage();
+    public Runnable terminationHook() {
+        return terminationHook;
+    }
 
-    long snapshotPauseNs();
+    public Runnable restartHook() {
+        return restartHook;
+    }
 
-    ServiceProgress progress();
+    public boolean keepsStorage() {
+        return keepsStorage;
+    }
+
+    public long snapshotPauseNs() {
+        return snapshotPauseNs;
+    }
+
+    public abstract ServiceProgress progress();
 
     /** Returns the placement service's window, or null if the member runs another service. */
-    default ServiceWindow window() {
+    public ServiceWindow window() {
         return null;
     }
 }

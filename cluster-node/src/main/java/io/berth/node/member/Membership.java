@@ -3,6 +3,7 @@ package io.berth.node.member;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aeron.cluster.RecordingLog;
+import io.berth.code.FileTrees;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ public final class Membership {
             throw NodeStartException.badEnvironment(
                     configuration.nodeDir().resolve(RECORD)
                             + " can't be written: "
-                            + NodeLocks.reason(failure));
+                            + FileTrees.reason(failure));
         }
     }
 

@@ -1,13 +1,12 @@
 package io.berth.node.member;
 
+import io.berth.code.FileTrees;
 import io.berth.storage.PrivateFiles;
 import io.berth.transport.DriverDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ public final class NodeLocks implements AutoCloseable {
         } catch (final IOException e) {
             log.accept(
                     "warning: other users of this host may read berth.node.dir=%s, whose mode cannot be changed: %s"
-                            .formatted(nodeDir, reason(e)));
+                            .formatted(nodeDir, FileTrees.reason(e)));
         }
     }
 
@@ -91,7 +90,7 @@ public final class NodeLocks implements AutoCloseable {
             PrivateFiles.createDirectory(directory, permissions);
         } catch (final IOException e) {
             throw NodeStartException.badEnvironment(
-                    key + "=" + directory + " can't be created: " + reason(e));
+                    key + "=" + directory + " can't be created: " + FileTrees.reason(e));
         }
     }
 
@@ -108,23 +107,13 @@ public final class NodeLocks implements AutoCloseable {
             throw inUse(key, directory);
         } catch (final IOException e) {
             throw NodeStartException.badEnvironment(
-                    key + "=" + directory + " is not writable: " + reason(e));
+                    key + "=" + directory + " is not writable: " + FileTrees.reason(e));
         }
     }
 
     private static NodeStartException inUse(final String key, final Path directory) {
         return NodeStartException.badEnvironment(
                 key + "=" + directory + " is in use by another node that is running");
-    }
-
-    public static String reason(final IOException e) {
-        if (e instanceof AccessDeniedException) {
-            return "access denied";
-        }
-        if (e instanceof FileSystemException fileSystem && fileSystem.getReason() != null) {
-            return fileSystem.getReason();
-        }
-        return e.getClass().getSimpleName() + (e.getMessage() == null ? "" : ": " + e.getMessage());
     }
 
     @Override

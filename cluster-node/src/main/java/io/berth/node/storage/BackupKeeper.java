@@ -3,11 +3,11 @@ package io.berth.node.storage;
 import io.aeron.cluster.service.Cluster;
 import io.berth.cluster.Failures;
 import io.berth.cluster.NodeStorage;
+import io.berth.code.FileTrees;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.node.member.BackupSettings;
 import io.berth.node.member.MemberContext;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeOperations;
 import io.berth.transport.ProcessClock;
 import java.io.IOException;
@@ -104,7 +104,7 @@ public final class BackupKeeper implements AutoCloseable {
             }
             snapshotCount = count;
         } catch (final IOException e) {
-            fail(NodeLocks.reason(e));
+            fail(FileTrees.reason(e));
         } catch (final RuntimeException e) {
             fail(Failures.describe(e));
         }

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.control.ControlException;
 import io.berth.control.ControlGate;
-import io.berth.control.Sha256;
 import io.berth.node.TestCluster;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.storage.Sha256;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;

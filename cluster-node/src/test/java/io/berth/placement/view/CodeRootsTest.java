@@ -2,7 +2,6 @@ package io.berth.placement.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.control.Sha256;
 import io.berth.placement.Cell;
 import io.berth.placement.FunctionMaker;
 import io.berth.placement.PlacementCommands;
@@ -12,6 +11,7 @@ import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.storage.Sha256;
 import io.berth.wire.Route;
 import java.util.HashSet;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.berth.code.Layer;
 import io.berth.code.Manifest;
 import io.berth.code.SourceTree;
 import io.berth.control.ControlException;
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.berth.code;
 
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;

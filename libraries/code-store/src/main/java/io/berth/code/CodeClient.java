@@ -4,7 +4,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.Fields;
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import io.berth.wire.Identity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

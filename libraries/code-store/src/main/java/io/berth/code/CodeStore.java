@@ -1,8 +1,8 @@
 package io.berth.code;
 
 import io.berth.control.ControlException;
-import io.berth.control.Sha256;
 import io.berth.storage.DurableFiles;
+import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -61,4 +61,15 @@ public final class FileTrees {
         }
         return refusal.getReason() == null ? refusal.toString() : refusal.getReason();
     }
+
+    /** Deletes a temporary directory, unless it is null. */
+    public static void discard(final Path scratch) {
+        try {
+            if (scratch != null) {
+                delete(scratch);
+            }
+        } catch (final IOException ignored) {
+            // The leftover directory is harmless among the temporary files.
+        }
+    }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import io.berth.wire.NameText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

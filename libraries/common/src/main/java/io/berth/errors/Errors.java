@@ -3,6 +3,7 @@ package io.berth.errors;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.util.concurrent.CompletionException;
 
 /** Turns exceptions into one-line messages. */
 public final class Errors {
@@ -24,5 +25,10 @@ public final class Errors {
             return failure.getClass().getSimpleName();
         }
         return message.lines().findFirst().orElse(message).strip();
+    }
+
+    /** Returns the exception with which a future has failed. */
+    public static Throwable causeOf(final Throwable failure) {
+        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 }

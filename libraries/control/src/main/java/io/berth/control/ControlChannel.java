@@ -1,5 +1,6 @@
 package io.berth.control;
 
+import io.berth.storage.Sha256;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.berth.control;
 
+import io.berth.errors.Errors;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
@@ -94,12 +94,8 @@ public final class WorkerControlClient {
             }
         }
         final String text =
-                String.valueOf(unwrap(problem).getMessage()).lines().findFirst().orElse("");
+                String.valueOf(Errors.causeOf(problem).getMessage()).lines().findFirst().orElse("");
         return text.substring(0, Math.min(text.length(), MAX_REASON));
-    }
-
-    private static Throwable unwrap(final Throwable problem) {
-        return problem instanceof CompletionException ? problem.getCause() : problem;
     }
 
     private void attempt(final boolean isFirst) {
@@ -118,10 +114,10 @@ public final class WorkerControlClient {
                 .exceptionally(
                         problem -> {
                             // Retry once: a pooled connection may just have been closed.
-                            if (isFirst && !answer.isDone() && isBroken(unwrap(problem))) {
+                            if (isFirst && !answer.isDone() && isBroken(Errors.causeOf(problem))) {
                                 attempt(false);
                             } else {
-                                answer.completeExceptionally(unwrap(problem));
+                                answer.completeExceptionally(Errors.causeOf(problem));
                             }
                             return null;
                         });

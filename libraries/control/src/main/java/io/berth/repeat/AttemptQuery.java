@@ -2,12 +2,11 @@ package io.berth.repeat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.storage.Sha256;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A query that asks workers whether any attempt of a retried request has started. It also fences
@@ -28,13 +27,8 @@ public record AttemptQuery(long request, int attempt, long reachMs, long workerI
 
     /** Hashes tenant and request name. Nodes do this, so no tenant can query another's runs. */
     public static long requestOf(final String tenant, final String name) {
-        try {
-            final byte[] text = (tenant.length() + ":" + tenant + name).getBytes(UTF_8);
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text)).getLong()
-                    & Long.MAX_VALUE;
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this Java runtime has no SHA-256", ex);
-        }
+        final byte[] text = (tenant.length() + ":" + tenant + name).getBytes(UTF_8);
+        return ByteBuffer.wrap(Sha256.start().digest(text)).getLong() & Long.MAX_VALUE;
     }
 
     /** Returns the roster: a version of the worker list that grows with each registration. */

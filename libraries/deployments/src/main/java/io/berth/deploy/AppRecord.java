@@ -1,6 +1,6 @@
 package io.berth.deploy;
 
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package io.berth.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.control.Sha256;
 import io.berth.events.wire.Ranges;
+import io.berth.storage.Sha256;
 import io.berth.wire.TraceHeader;
 import java.time.Duration;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.berth.routes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import io.berth.wire.NameText;
 import java.net.IDN;
 import java.util.Arrays;

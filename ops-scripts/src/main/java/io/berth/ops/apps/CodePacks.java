@@ -205,12 +205,6 @@ final class CodePacks implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            if (scratch != null) {
-                FileTrees.delete(scratch);
-            }
-        } catch (final IOException ignored) {
-            // The leftover directory is harmless among the temporary files.
-        }
+        FileTrees.discard(scratch);
     }
 }

@@ -190,10 +190,6 @@ public final class LocalCode implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            FileTrees.delete(scratch);
-        } catch (final IOException ignored) {
-            // The leftover directory is harmless among the temporary files.
-        }
+        FileTrees.discard(scratch);
     }
 }

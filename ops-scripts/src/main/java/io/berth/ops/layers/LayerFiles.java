@@ -67,12 +67,6 @@ public final class LayerFiles implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            if (scratch != null) {
-                FileTrees.delete(scratch);
-            }
-        } catch (final IOException ignored) {
-            // The leftover directory is harmless among the temporary files.
-        }
+        FileTrees.discard(scratch);
     }
 }

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
-import io.berth.control.Sha256;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeFiles;
+import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.berth.ops.routes;
 
 import io.berth.catalog.TenantStorage;
 import io.berth.code.Archive;
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.simulation.workload.Mix;
+import io.berth.wire.Drafts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,25 +48,10 @@ public record SimulationHistory(
         map.put("kind", kind);
         map.put("failsAtEntry", entries);
         map.put("rollingDigest", Long.toHexString(rollingDigest));
-        map.put("seed", settings.seed());
+        map.putAll(Drafts.values(settings));
+        map.remove("traceLines");
         map.put("mix", settings.mix().name());
-        map.put("entries", settings.entries());
-        map.put("activeNs", settings.activeNs());
-        map.put("clients", settings.clients());
-        map.put("workers", settings.workers());
-        map.put("maxOpenCallsPerClient", settings.maxOpenCallsPerClient());
-        map.put("forgedMacPerMille", settings.forgedMacPerMille());
-        map.put("faults", settings.faults());
-        map.put("copies", settings.copies());
         map.put("wire", true); // Older releases require this key.
-        map.put("restores", settings.restores());
-        map.put("bookings", settings.bookings());
-        map.put("sharing", settings.sharing());
-        map.put("transfers", settings.transfers());
-        map.put("versions", settings.versions());
-        map.put("cpus", settings.cpus());
-        map.put("upgrade", settings.upgrade());
-        map.put("walkEvery", settings.walkEvery());
         map.put("acts", settings.acts().byStream());
         return map;
     }

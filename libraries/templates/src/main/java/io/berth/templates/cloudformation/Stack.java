@@ -3,8 +3,8 @@ package io.berth.templates.cloudformation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
-import io.berth.control.Sha256;
 import io.berth.events.Target;
+import io.berth.storage.Sha256;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;

@@ -2,15 +2,14 @@ package io.berth.bench.peers;
 
 import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProcess;
+import io.berth.code.FileTrees;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The server processes and temporary directories of one benchmarked system, all removed on close.
@@ -117,20 +116,7 @@ public final class PeerGroup implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         servers.forEach(SubjectProcess::close);
-        delete(memory);
-        delete(data);
-    }
-
-    private static void delete(final Path directory) {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> paths = Files.walk(directory)) {
-            for (final Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        } catch (final IOException ignored) {
-            // Leave what can't be deleted; the directory's name identifies this benchmark.
-        }
+        FileTrees.discard(memory);
+        FileTrees.discard(data);
     }
 }

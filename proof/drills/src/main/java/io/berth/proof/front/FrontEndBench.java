@@ -8,10 +8,12 @@ import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FileTrees;
+import io.berth.code.FunctionRuntime;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
+import io.berth.proof.process.ProcessFunctions;
 import io.berth.proof.watch.ProcFiles;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
@@ -101,11 +103,13 @@ public final class FrontEndBench extends Harness {
 
     private void startNodeFunctions(final Path scratch) throws IOException {
         final FunctionSettings echo =
-                NodeFunctions.store(
+                ProcessFunctions.script(
                         cluster(),
-                        scratch,
                         FunctionSettings.defaults(TENANT, "echo"),
+                        FunctionRuntime.NODE,
+                        "app.js",
                         "exports.handler = async (event) => ({ event });\n");
+        Files.copy(cluster().directory().resolve("app.js"), scratch.resolve("app.js"));
         createFunction(echo);
         createFunction(echo.with(copy -> copy.name = "shared"));
         operator().setPerSandbox(TENANT, "shared", Wrk.CONNECTIONS);

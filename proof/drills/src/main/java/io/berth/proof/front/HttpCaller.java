@@ -1,20 +1,15 @@
 package io.berth.proof.front;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import io.berth.client.warmup.BlockingHttp;
 import io.berth.errors.Failure;
-import java.io.EOFException;
+import io.berth.invoker.Invocation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.util.Locale;
-import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
 /** Invokes over one connection. An HTTP library would cost more than what is measured. */
@@ -23,11 +18,10 @@ public final class HttpCaller implements AutoCloseable {
     static final String PAYLOAD = "0";
 
     private static final String REQUEST_ID = "x-amzn-requestid: ";
-    private static final Pattern LENGTH = Pattern.compile("content-length: (\\d+)");
 
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final URI url;
-    private final byte[] buffer = new byte[4_096];
+    private BlockingHttp http;
 
     public HttpCaller(final URI url) {
         this.url = url;
@@ -40,16 +34,14 @@ public final class HttpCaller implements AutoCloseable {
 
     /** Makes one call with an SDK-style invocation ID. Throws unless the function succeeds. */
     public void call() {
-        final Random random = ThreadLocalRandom.current();
-        send("", new UUID(random.nextLong(), random.nextLong()), 1, PAYLOAD, "http/1.1 200");
+        send("", Invocation.newId(), 1, PAYLOAD, "http/1.1 200");
     }
 
     /** Makes one attempt to send an event, and returns its ID. Throws unless it is accepted. */
     public UUID sendEvent(final UUID request, final int attempt, final String payload) {
         final String answer =
                 send("X-Amz-Invocation-Type: Event\r\n", request, attempt, payload, "http/1.1 202");
-        final int id = answer.indexOf(REQUEST_ID) + REQUEST_ID.length();
-        return UUID.fromString(answer.substring(id, answer.indexOf('\r', id)));
+        return UUID.fromString(BlockingHttp.valueAfter(answer, REQUEST_ID));
     }
 
     private String send(
@@ -75,33 +67,16 @@ public final class HttpCaller implements AutoCloseable {
             if (!socket.isConnected()) {
                 socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
                 socket.setSoTimeout(30_000);
+                http = new BlockingHttp(socket);
             }
-            socket.getOutputStream().write(request.getBytes(ISO_8859_1));
-            final String answer = read();
+            http.send(request);
+            final String answer = http.receive().toLowerCase(Locale.ROOT);
             if (!answer.startsWith(expected) || answer.contains("x-amz-function-error")) {
                 throw new IOException(answer.replace("\r\n", " "));
             }
             return answer;
         } catch (final IOException ex) {
             throw new Failure(url + ": " + ex.getMessage(), ex);
-        }
-    }
-
-    private String read() throws IOException {
-        String answer = "";
-        while (true) {
-            final int count = socket.getInputStream().read(buffer);
-            if (count < 0) {
-                throw new EOFException("the connection was closed");
-            }
-            answer += new String(buffer, 0, count, ISO_8859_1).toLowerCase(Locale.ROOT);
-            final int body = answer.indexOf("\r\n\r\n") + 4;
-            final Matcher length = LENGTH.matcher(answer);
-            if (body > 4
-                    && length.find()
-                    && answer.length() >= body + Integer.parseInt(length.group(1))) {
-                return answer;
-            }
         }
     }
 

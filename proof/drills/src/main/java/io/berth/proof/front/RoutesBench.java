@@ -7,8 +7,10 @@ import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FileTrees;
+import io.berth.code.FunctionRuntime;
 import io.berth.errors.Failure;
 import io.berth.proof.harness.Harness;
+import io.berth.proof.process.ProcessFunctions;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
@@ -97,8 +99,12 @@ exports.handler = async (event) => ({
                         .workerJvmOption(BOTH_COMPILERS)
                         .frontEndJvmOption(BOTH_COMPILERS));
         createFunction(
-                NodeFunctions.store(
-                        cluster(), scratch, FunctionSettings.defaults(TENANT, FUNCTION), SOURCE));
+                ProcessFunctions.script(
+                        cluster(),
+                        FunctionSettings.defaults(TENANT, FUNCTION),
+                        FunctionRuntime.NODE,
+                        "app.js",
+                        SOURCE));
         operator()
                 .sites()
                 .change(

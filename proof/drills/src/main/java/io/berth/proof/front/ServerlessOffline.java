@@ -18,12 +18,12 @@ final class ServerlessOffline implements AutoCloseable {
             provider: {name: aws, runtime: nodejs20.x, timeout: 30}
             plugins: [serverless-offline]
             functions:
-              echo: {name: echo, handler: index.handler}
+              echo: {name: echo, handler: app.handler}
             """;
 
     private final Process process;
 
-    /** Starts in {@code home}, which holds index.js, with the npm packages in {@code installed}. */
+    /** Starts in {@code home}, which holds app.js, with the npm packages in {@code installed}. */
     ServerlessOffline(final Path installed, final Path home, final int port) throws IOException {
         Files.writeString(home.resolve("serverless.yml"), SERVICE);
         Files.createSymbolicLink(

@@ -7,6 +7,7 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.events.Target;
 import io.berth.events.state.Event;
@@ -21,7 +22,6 @@ import io.berth.wire.CallAttributes;
 import io.berth.wire.Qualifier;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -143,8 +143,7 @@ final class FunctionCalls implements AutoCloseable {
     }
 
     private static RunResult resultOf(final Throwable failure) {
-        final Throwable cause =
-                failure instanceof CompletionException ? failure.getCause() : failure;
+        final Throwable cause = Errors.causeOf(failure);
         final boolean isClear =
                 cause instanceof final Failure known
                         && (known.kind() == Failure.Kind.BUSY

@@ -2,6 +2,7 @@ package io.berth.events.member;
 
 import io.berth.cluster.StoragePolicy;
 import io.berth.code.CodeClient;
+import io.berth.code.FileTrees;
 import io.berth.events.rocks.RocksStore;
 import io.berth.events.sources.PollerJvm;
 import io.berth.events.sources.QueueSender;
@@ -12,7 +13,6 @@ import io.berth.node.group.GroupContext;
 import io.berth.node.group.GroupMember;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
-import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeStartException;
 import io.berth.node.repair.CheckpointFetch;
 import io.berth.node.repair.ExternalState;
@@ -112,7 +112,7 @@ final class StoreMember implements GroupMember {
                     "the member cannot tell its node where the store is, because it cannot write to "
                             + settings.node().nodeDir()
                             + " ("
-                            + NodeLocks.reason(failure)
+                            + FileTrees.reason(failure)
                             + "): run both as the same user");
         }
         running = context;

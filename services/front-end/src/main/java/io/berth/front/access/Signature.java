@@ -3,8 +3,8 @@ package io.berth.front.access;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.control.Sha256;
 import io.berth.front.http.Request;
+import io.berth.storage.Sha256;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.berth.front.access;
 
 import io.berth.aws.Arn;
-import io.berth.control.Sha256;
 import io.berth.front.http.Authenticator;
+import io.berth.storage.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package io.berth.front.http;
 
 import io.berth.concurrent.TenantPool;
 import io.berth.concurrent.Throttle;
+import io.berth.errors.Errors;
 import io.netty.handler.codec.http.HttpRequest;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -164,7 +164,7 @@ final class RequestRouter {
     }
 
     LambdaError errorOf(final Request request, final Throwable failure) {
-        final Throwable cause = causeOf(failure);
+        final Throwable cause = Errors.causeOf(failure);
         final LambdaError error = LambdaError.of(cause);
         if (error != null) {
             return error;
@@ -179,14 +179,10 @@ final class RequestRouter {
 
     /** Logs why a streamed body ended early, unless its route has dealt with that. */
     void onCutOff(final Throwable failure) {
-        final Throwable cause = causeOf(failure);
+        final Throwable cause = Errors.causeOf(failure);
         if (LambdaError.of(cause) == null) {
             tell("a streamed response", cause);
         }
-    }
-
-    private static Throwable causeOf(final Throwable failure) {
-        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     void tell(final String what, final Throwable failure) {

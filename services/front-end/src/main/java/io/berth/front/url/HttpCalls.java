@@ -4,6 +4,7 @@ import io.berth.aws.FunctionName;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.concurrent.TenantPool;
+import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.front.http.Chunks;
@@ -181,10 +182,7 @@ public final class HttpCalls {
             return step.get()
                     .exceptionally(
                             failure -> {
-                                final Throwable cause =
-                                        failure instanceof CompletionException
-                                                ? failure.getCause()
-                                                : failure;
+                                final Throwable cause = Errors.causeOf(failure);
                                 final LambdaError refusal = LambdaError.of(cause);
                                 if (refusal != null) {
                                     return format.apply(refusal);

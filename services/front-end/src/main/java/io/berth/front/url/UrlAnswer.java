@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.berth.errors.Errors;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.Response;
 import io.berth.json.Json;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
@@ -120,8 +120,7 @@ public final class UrlAnswer {
         beginning.read();
         return beginning.answer.exceptionally(
                 failure -> {
-                    final Throwable cause =
-                            failure instanceof CompletionException ? failure.getCause() : failure;
+                    final Throwable cause = Errors.causeOf(failure);
                     if (cause instanceof IllegalArgumentException) {
                         onInvalid.accept(cause.getMessage());
                     }

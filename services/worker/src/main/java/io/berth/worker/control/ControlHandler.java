@@ -1,5 +1,6 @@
 package io.berth.worker.control;
 
+import io.berth.errors.Errors;
 import io.berth.wire.Challenges;
 import io.berth.wire.NodeProof;
 import io.netty.buffer.ByteBufUtil;
@@ -21,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -109,8 +109,7 @@ final class ControlHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
         setDeadline(context);
         if (problem != null) {
-            final Throwable cause =
-                    problem instanceof CompletionException ? problem.getCause() : problem;
+            final Throwable cause = Errors.causeOf(problem);
             refuse(context, HttpResponseStatus.CONFLICT, String.valueOf(cause.getMessage()));
             return;
         }

@@ -3,7 +3,7 @@ package io.berth.worker.runtime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.CodeCache;
-import io.berth.control.Sha256;
+import io.berth.storage.Sha256;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

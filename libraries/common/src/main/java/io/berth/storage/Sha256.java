@@ -1,4 +1,4 @@
-package io.berth.control;
+package io.berth.storage;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** SHA-256 digests as 64 hexadecimal digits. */
@@ -18,6 +19,13 @@ public final class Sha256 {
 
     public static boolean isDigest(final String text) {
         return text != null && FORM.matcher(text).matches();
+    }
+
+    /** Returns the digest of the joined parts, as bytes. */
+    public static byte[] bytesOf(final byte[]... parts) {
+        final MessageDigest digest = start();
+        List.of(parts).forEach(digest::update);
+        return digest.digest();
     }
 
     public static String of(final byte[] bytes) {
@@ -47,7 +55,7 @@ public final class Sha256 {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    private static MessageDigest start() {
+    public static MessageDigest start() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (final NoSuchAlgorithmException e) {
