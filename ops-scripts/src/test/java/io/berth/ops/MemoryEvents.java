@@ -92,14 +92,14 @@ final class MemoryEvents {
                                 1,
                                 RunResult.of(RunResult.Kind.NO_CONCURRENCY, ""))));
         final List<Event> letters = new ArrayList<>();
-        view.forEachQueue(
-                0,
-                queue ->
-                        letters.addAll(
-                                view.next(
-                                        Target.of(queue.tenant(), queue.function()),
-                                        2,
-                                        any -> false)));
+        view.allQueues(0)
+                .forEach(
+                        queue ->
+                                letters.addAll(
+                                        view.next(
+                                                Target.of(queue.tenant(), queue.function()),
+                                                2,
+                                                any -> false)));
         letters.forEach(letter -> apply(new Command.Cancel(target.tenant(), letter.origin().id())));
         return new Fate(
                 event.allowance().maxRetries(),

@@ -60,14 +60,6 @@ public final class ControlServer implements AutoCloseable {
     /** Starts the server. If the port cannot be bound, logs a warning and serves nothing. */
     public ControlServer(
             final NodeConfiguration configuration,
-            final Consumer<String> log,
-            final Restarts restarts) {
-        this(configuration, new NodeAccess(configuration, log), log, restarts);
-    }
-
-    /** Like the other constructor, for a server that accepts the given keys. */
-    public ControlServer(
-            final NodeConfiguration configuration,
             final NodeAccess keys,
             final Consumer<String> log,
             final Restarts restarts) {

@@ -260,29 +260,6 @@ public final class OperatorPages {
             int memoryQuotaMb,
             int codeQuotaMb,
             long usedMemoryMb) {
-        /** A tenant without quotas and sandboxes. */
-        public TenantDescription(
-                final String name,
-                final int concurrencyLimit,
-                final int weight,
-                final int maxQueued,
-                final int inFlight,
-                final int queued,
-                final long reserved,
-                final int unreservedInFlight) {
-            this(
-                    name,
-                    concurrencyLimit,
-                    weight,
-                    maxQueued,
-                    inFlight,
-                    queued,
-                    reserved,
-                    unreservedInFlight,
-                    0,
-                    0,
-                    0);
-        }
 
         void digest(final StateDigest digest) {
             digest.add(name).add(concurrencyLimit).add(weight);

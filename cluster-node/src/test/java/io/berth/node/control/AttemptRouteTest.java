@@ -30,7 +30,8 @@ class AttemptRouteTest {
         final AtomicBoolean isSettled = new AtomicBoolean(true);
         // No service runs: a look that is taken up ends with this.
         final String takenUp = "its state machine is too busy to respond";
-        try (ControlServer server = new ControlServer(node, line -> {}, null)) {
+        try (ControlServer server =
+                new ControlServer(node, new NodeAccess(node, line -> {}), line -> {}, null)) {
             server.route(AttemptQuery.PATH, new AttemptRoute(new ServiceWindow(), isSettled::get));
             server.admitBy(caughtUp);
             assertEquals(takenUp, refusal(node, 0));

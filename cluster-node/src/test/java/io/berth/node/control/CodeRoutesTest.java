@@ -62,7 +62,8 @@ class CodeRoutesTest {
                             () -> 1L << 30,
                             System::nanoTime,
                             line -> {}));
-            servers.add(new ControlServer(node, line -> {}, null));
+            servers.add(
+                    new ControlServer(node, new NodeAccess(node, line -> {}), line -> {}, null));
             new CodeRoutes(node, stores.get(id), tenant -> quotaMb).addTo(servers.get(id));
             final NodeAccess access = new NodeAccess(node, line -> {});
             access.view().list(keys);

@@ -55,7 +55,9 @@ class ControlServerTest implements ControlServer.Restarts {
     void serve() throws IOException {
         configuration = new TestCluster(dir, 3).configuration(1);
         Files.createDirectories(configuration.nodeDir());
-        server = new ControlServer(configuration, said::add, this);
+        server =
+                new ControlServer(
+                        configuration, new NodeAccess(configuration, said::add), said::add, this);
     }
 
     @AfterEach
@@ -201,7 +203,8 @@ class ControlServerTest implements ControlServer.Restarts {
 
     @Test
     void shouldOnlyWarnOfAPortThatIsTaken() {
-        new ControlServer(configuration, said::add, this).close();
+        new ControlServer(configuration, new NodeAccess(configuration, said::add), said::add, this)
+                .close();
 
         assertTrue(
                 said.get(0).startsWith("warning: TCP port " + configuration.self().ingress()),

@@ -36,7 +36,8 @@ class OperatorMessagesTest {
 
     @Test
     void shouldEncodeEveryValueOfATenant() {
-        final TenantDescription tenant = new TenantDescription("acme", 1, 2, 3, 4, 5, 6, 7);
+        final TenantDescription tenant =
+                new TenantDescription("acme", 1, 2, 3, 4, 5, 6, 7, 0, 0, 0);
         encode(TenantPage.class, 0L, 9L, RejectReason.NONE, List.of(tenant, tenant), 11L);
         final TenantPageDecoder page =
                 new TenantPageDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
@@ -55,7 +56,10 @@ class OperatorMessagesTest {
                         (int) one.inFlight(),
                         (int) one.queued(),
                         one.reserved(),
-                        (int) one.unreservedInFlight()));
+                        (int) one.unreservedInFlight(),
+                        0,
+                        0,
+                        0));
         assertEquals("acme", one.name());
     }
 

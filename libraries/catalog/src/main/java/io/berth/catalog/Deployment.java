@@ -10,28 +10,12 @@ import io.berth.code.RuntimeLabels;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.LabelText;
 import java.io.IOException;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Deploys code in the required order: store it on the nodes, then refer to it in settings. */
 public final class Deployment {
     private Deployment() {}
-
-    /** Stores a function that runs on any worker with its runtime, whatever the version. */
-    public static FunctionSettings store(
-            final CodeClient nodes,
-            final FunctionSettings settings,
-            final Manifest manifest,
-            final Archive archive)
-            throws IOException {
-        return store(
-                nodes,
-                settings,
-                manifest,
-                archive,
-                RuntimeChoice.among(settings.labels(), manifest, List.of()));
-    }
 
     /**
      * Stores the archive and the manifest on a majority of nodes.

@@ -13,7 +13,6 @@ import io.berth.code.Manifest;
 import io.berth.concurrent.Await;
 import io.berth.events.EventStoreException;
 import io.berth.events.Page;
-import io.berth.events.QueueInfo;
 import io.berth.templates.FunctionSpec;
 import io.berth.text.PlainText;
 import java.io.IOException;
@@ -267,18 +266,10 @@ final class FunctionChanges {
 
     private boolean hasDueEvents(final String name) {
         try {
-            String cursor = "";
-            do {
-                final Page<QueueInfo> page = cluster.events.queues(cluster.tenant, cursor);
-                for (final QueueInfo queue : page.items()) {
-                    if (queue.function().equals(name)) {
-                        return queue.counts().running() > 0
-                                || queue.overdueMs() > 0 && !queue.paused();
-                    }
-                }
-                cursor = page.next();
-            } while (!cursor.isEmpty());
-            return false;
+            return Page.all(cursor -> cluster.events.queues(cluster.tenant, cursor))
+                    .filter(queue -> queue.function().equals(name))
+                    .anyMatch(
+                            it -> it.counts().running() > 0 || it.overdueMs() > 0 && !it.paused());
         } catch (final EventStoreException noStore) {
             isStoreAway = true;
             return false;

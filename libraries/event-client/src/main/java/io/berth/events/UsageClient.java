@@ -7,6 +7,7 @@ import io.berth.events.wire.Cbor;
 import io.berth.events.wire.Operation;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads the usage history, which needs an owner's key. It behaves like {@link EventClient}, which
@@ -31,26 +32,23 @@ public final class UsageClient {
             final long fromMs,
             final long toMs,
             final Consumer<UsageRow> rows) {
-        String cursor = "";
-        do {
-            final Page<UsageRow> page =
-                    Cbor.read(
-                            store.ask(
-                                    Operation.USAGE,
-                                    null,
-                                    "tenant",
-                                    tenant,
-                                    "from",
-                                    fromMs,
-                                    "to",
-                                    toMs,
-                                    "cursor",
-                                    cursor),
-                            Page.class,
-                            UsageRow.class);
-            page.items().forEach(rows);
-            cursor = page.next();
-        } while (!cursor.isEmpty());
+        final Function<String, Page<UsageRow>> pages =
+                cursor ->
+                        Cbor.read(
+                                store.ask(
+                                        Operation.USAGE,
+                                        null,
+                                        "tenant",
+                                        tenant,
+                                        "from",
+                                        fromMs,
+                                        "to",
+                                        toMs,
+                                        "cursor",
+                                        cursor),
+                                Page.class,
+                                UsageRow.class);
+        Page.all(pages).forEach(rows);
     }
 
     /** Returns the gaps in a period, oldest first. The tenant only serves to check the key. */

@@ -9,7 +9,6 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.ReportText;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,13 +66,6 @@ abstract class StoreCommand extends ReportingCommand {
 
     /** Reads a list page by page, until it ends or {@code limit} items are read. */
     static <T> List<T> read(final Function<String, Page<T>> pages, final long limit) {
-        final List<T> items = new ArrayList<>();
-        String cursor = "";
-        do {
-            final Page<T> page = pages.apply(cursor);
-            items.addAll(page.items());
-            cursor = page.next();
-        } while (!cursor.isEmpty() && items.size() < limit);
-        return items.stream().limit(limit).toList();
+        return Page.all(pages).limit(limit).toList();
     }
 }

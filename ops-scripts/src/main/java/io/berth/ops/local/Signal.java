@@ -1,8 +1,7 @@
 package io.berth.ops.local;
 
-import java.io.IOException;
+import io.berth.concurrent.Signals;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** A signal for a process. */
 public enum Signal {
@@ -14,8 +13,6 @@ public enum Signal {
     STOP(19),
     /** Resumes a paused process. */
     CONT(18);
-
-    private static final long LIMIT_S = 5;
 
     private final int number;
 
@@ -39,23 +36,6 @@ public enum Signal {
         if (this == TERM && handle.isPresent() && handle.get().supportsNormalTermination()) {
             return handle.get().destroy();
         }
-        return byCommand(process);
-    }
-
-    /** Runs {@code kill} for signals that Java cannot send, which takes a few milliseconds. */
-    private boolean byCommand(final ProcessIdentity process) {
-        try {
-            final Process kill =
-                    new ProcessBuilder("kill", "-" + name(), Long.toString(process.pid()))
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
-            return kill.waitFor(LIMIT_S, TimeUnit.SECONDS) && kill.exitValue() == 0;
-        } catch (final IOException ex) {
-            throw new IllegalStateException("cannot run kill: " + ex.getMessage(), ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Signals.send(name(), handle.stream().toList());
     }
 }

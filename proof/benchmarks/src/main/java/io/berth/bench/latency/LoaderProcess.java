@@ -1,5 +1,6 @@
 package io.berth.bench.latency;
 
+import io.berth.concurrent.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,5 +1,6 @@
 package io.berth.bench.latency;
 
+import io.berth.concurrent.Signals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.berth.bench.latency;
 
 import io.berth.bench.BenchJvm;
+import io.berth.concurrent.Signals;
 import io.berth.config.JdkAccess;
 import java.io.File;
 import java.io.IOException;

@@ -183,15 +183,8 @@ final class EventLoad implements AutoCloseable {
     }
 
     private List<EventInfo> list(final String function, final EventState state) {
-        final List<EventInfo> events = new ArrayList<>();
-        String cursor = "";
-        do {
-            final Page<EventInfo> page =
-                    store.client().list(TENANT, function, state, cursor, Page.MAX_ITEMS);
-            events.addAll(page.items());
-            cursor = page.next();
-        } while (!cursor.isEmpty());
-        return events;
+        return Page.all(at -> store.client().list(TENANT, function, state, at, Page.MAX_ITEMS))
+                .toList();
     }
 
     private void checkRuns(final Map<UUID, EventInfo> stored) {

@@ -8,6 +8,7 @@ import io.berth.code.Archive;
 import io.berth.code.CodeClient;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
 import io.berth.code.SourceTree;
 import io.berth.errors.Failure;
 import io.berth.ops.local.LocalCluster;
@@ -18,6 +19,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -112,6 +114,7 @@ public final class ProcessFunctions {
                 new CodeClient(cluster.ingress(), cluster.handle()::identity),
                 function,
                 manifest,
-                archive);
+                archive,
+                RuntimeChoice.among(function.labels(), manifest, List.of()));
     }
 }

@@ -17,6 +17,7 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.CodeClient;
 import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
 import io.berth.code.SandboxOptions;
 import io.berth.concurrent.Await;
 import io.berth.json.Json;
@@ -241,7 +242,11 @@ class ControlPlaneTest {
                             nodes,
                             settings.get(),
                             manifest.get().with(SandboxOptions.LEGACY),
-                            null));
+                            null,
+                            RuntimeChoice.among(
+                                    settings.get().labels(),
+                                    manifest.get().with(SandboxOptions.LEGACY),
+                                    List.of())));
 
             final JsonNode changed =
                     ask("PUT <it>/configuration {Environment:{Variables:{A:'a'}}}");

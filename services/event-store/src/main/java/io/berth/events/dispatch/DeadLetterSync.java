@@ -98,13 +98,9 @@ public final class DeadLetterSync {
         if (nowMs >= sweepMs) {
             sweepMs = nowMs + OVERDUE_MS;
             lookups.clear();
-            view.forEachQueue(
-                    nowMs,
-                    queue -> {
-                        if (queue.overdueMs() >= OVERDUE_MS) {
-                            follow(Target.of(queue.tenant(), queue.function()), nowMs);
-                        }
-                    });
+            view.allQueues(nowMs)
+                    .filter(queue -> queue.overdueMs() >= OVERDUE_MS)
+                    .forEach(queue -> follow(Target.of(queue.tenant(), queue.function()), nowMs));
         }
         return sweepMs;
     }

@@ -67,7 +67,7 @@ public final class Dispatcher {
         this.functions = functions;
         this.clockMs = clockMs;
         machine.onWaiting(target -> laneOf(target).onWaiting());
-        view.forEachQueue(0, queue -> laneOf(Target.of(queue.tenant(), queue.function())));
+        view.allQueues(0).forEach(queue -> laneOf(Target.of(queue.tenant(), queue.function())));
     }
 
     private Lane laneOf(final Target target) {
@@ -75,11 +75,7 @@ public final class Dispatcher {
                 List.of(target.tenant(), target.function()),
                 key ->
                         new Lane(
-                                new Target(
-                                        target.tenant(),
-                                        target.function(),
-                                        "",
-                                        Target.DEFAULT_REGION),
+                                Target.of(target.tenant(), target.function()),
                                 tenants.computeIfAbsent(
                                         target.tenant(), name -> new Shares.Tenant())));
     }

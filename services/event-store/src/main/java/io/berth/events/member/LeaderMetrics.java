@@ -2,7 +2,6 @@ package io.berth.events.member;
 
 import io.berth.events.Counts;
 import io.berth.events.MappingInfo;
-import io.berth.events.Page;
 import io.berth.events.QueueInfo;
 import io.berth.events.StoreInfo;
 import io.berth.events.state.TenantRow;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The metrics that only the leader reports. */
 record LeaderMetrics(StoreInfo store, long overdueMs, List<MappingInfo> mappings) {
@@ -25,15 +25,9 @@ record LeaderMetrics(StoreInfo store, long overdueMs, List<MappingInfo> mappings
     }
 
     private static LeaderMetrics of(final Leadership leader) {
-        long overdueMs = 0;
-        String cursor = "";
-        do {
-            final Page<QueueInfo> page = leader.view.queues(TenantRow.ALL, cursor, leader.nowMs());
-            for (final QueueInfo queue : page.items()) {
-                overdueMs = Math.max(overdueMs, queue.paused() ? 0 : queue.overdueMs());
-            }
-            cursor = page.next();
-        } while (!cursor.isEmpty());
+        final Stream<QueueInfo> queues = leader.view.allQueues(leader.nowMs());
+        final long overdueMs =
+                queues.mapToLong(one -> one.paused() ? 0 : one.overdueMs()).max().orElse(0);
         return new LeaderMetrics(
                 leader.view.status(0),
                 overdueMs,

@@ -17,9 +17,9 @@ import io.berth.wire.Qualifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /** Queries of an {@link EventMachine}, which change nothing. A single result is null if absent. */
 public final class EventView {
@@ -236,12 +236,7 @@ public final class EventView {
                 keys.size() > limit ? Keys.cursorOf(prefix, keys.get(limit)) : "");
     }
 
-    public void forEachQueue(final long nowMs, final Consumer<QueueInfo> action) {
-        String cursor = "";
-        do {
-            final Page<QueueInfo> page = queues(TenantRow.ALL, cursor, nowMs);
-            page.items().forEach(action);
-            cursor = page.next();
-        } while (!cursor.isEmpty());
+    public Stream<QueueInfo> allQueues(final long nowMs) {
+        return Page.all(cursor -> queues(TenantRow.ALL, cursor, nowMs));
     }
 }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Translates between a {@link FunctionDefinition} and the JSON of Lambda's API. */
 final class Configuration {
@@ -50,15 +51,13 @@ final class Configuration {
     }
 
     static Configuration ofNew(final Catalog catalog, final FunctionName name) {
+        final Consumer<FunctionSettings.Draft> lambdas =
+                draft -> {
+                    draft.kind = SandboxKind.PROCESS;
+                    draft.timeoutNs = TimeUnit.SECONDS.toNanos(3);
+                };
         return new Configuration(
-                catalog,
-                FunctionSettings.defaults(name.tenant(), name.name())
-                        .with(
-                                s -> {
-                                    s.kind = SandboxKind.PROCESS;
-                                    s.timeoutNs = TimeUnit.SECONDS.toNanos(3);
-                                }),
-                null);
+                catalog, FunctionSettings.defaults(name.tenant(), name.name()).with(lambdas), null);
     }
 
     static Configuration read(final Catalog catalog, final StoredFunction function) {
@@ -80,15 +79,12 @@ final class Configuration {
         UnusedSettings.take(input, definition.fields, warnings);
         final Integer seconds = input.number("Timeout", 1, 900);
         final Integer memoryMb = input.number("MemorySize", 128, 10_240);
-        definition.settings =
-                definition.settings.with(
-                        s -> {
-                            s.timeoutNs =
-                                    seconds == null
-                                            ? s.timeoutNs
-                                            : TimeUnit.SECONDS.toNanos(seconds);
-                            s.memoryMb = memoryMb == null ? s.memoryMb : memoryMb;
-                        });
+        if (seconds != null) {
+            definition.settings = settings().with(s -> s.timeoutNs = seconds * 1_000_000_000L);
+        }
+        if (memoryMb != null) {
+            definition.settings = settings().with(s -> s.memoryMb = memoryMb);
+        }
         for (final FunctionSetting setting : FunctionSetting.values()) {
             input.setting(setting).ifPresent(value -> setting.set(definition.fields, value));
         }

@@ -1,7 +1,6 @@
 package io.berth.front.control;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.SiteCatalog;
@@ -117,8 +116,7 @@ final class HostFinder {
                         .filter(one -> mayOwn(one, host.label()))
                         .sorted()
                         .toList()) {
-            final StoredFunction function =
-                    catalog.read(new FunctionName(host.tenant(), Arn.DEFAULT_REGION, name, null));
+            final StoredFunction function = catalog.read(new FunctionName(host.tenant(), name));
             for (final StoredFunction one : function.withAliases()) {
                 final HostContent content =
                         HostNames.labelOfFunction(name, one.name().qualifier()).equals(host.label())

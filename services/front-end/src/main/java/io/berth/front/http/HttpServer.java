@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.concurrent.Await;
 import io.berth.metrics.Samples;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -23,11 +24,11 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -40,7 +41,6 @@ public final class HttpServer implements AutoCloseable {
     /** The pipeline event that tells a connection to accept no more requests. */
     static final Object DRAIN = new Object();
 
-    private static final long DRAIN_POLL_NS = 5_000_000;
     private static final int ACCEPTS_PER_TURN = 64;
 
     /** By default, Netty's epoll transport accepts one connection in each turn of a busy loop. */
@@ -146,15 +146,11 @@ public final class HttpServer implements AutoCloseable {
         if (listener != null) {
             listener.close().awaitUninterruptibly();
         }
-        final long startNs = System.nanoTime();
+
         connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(DRAIN));
-        while (!connections.isEmpty() || traffic.running.total() > 0) {
-            if (System.nanoTime() - startNs > limitNs) {
-                return false;
-            }
-            LockSupport.parkNanos(DRAIN_POLL_NS);
-        }
-        return true;
+        return Await.until(
+                Duration.ofNanos(limitNs),
+                () -> connections.isEmpty() && traffic.running.total() == 0);
     }
 
     public void collect(final Samples samples) {

@@ -48,12 +48,6 @@ public final class SandboxHost implements SandboxRuntime {
         }
     }
 
-    /** Creates a host without function logs or process sandboxes. */
-    public SandboxHost(
-            final NanoClock clock, final Path codeDirectory, final Consumer<String> log) {
-        this(clock, codeDirectory, log, () -> {}, null, null);
-    }
-
     /**
      * @param codeDirectory the base directory for relative jar paths.
      * @param log receives lines about misbehaving functions, from any thread.

@@ -76,7 +76,7 @@ class HandlerRunsTest {
 
     @BeforeEach
     void setUp() {
-        host = new SandboxHost(() -> worker.nowNs, directory, log::add);
+        host = new SandboxHost(() -> worker.nowNs, directory, log::add, () -> {}, null, null);
         final WorkerSettings settings =
                 WorkerSettings.defaults("w", "127.0.0.1:4000", 1, 1_024, 100)
                         .with(

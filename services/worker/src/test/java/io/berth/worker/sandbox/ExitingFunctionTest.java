@@ -74,7 +74,12 @@ class ExitingFunctionTest {
             final Host host = new Host();
             final SandboxHost sandboxes =
                     new SandboxHost(
-                            SystemNanoClock.INSTANCE, Path.of(args[0]), System.out::println);
+                            SystemNanoClock.INSTANCE,
+                            Path.of(args[0]),
+                            System.out::println,
+                            () -> {},
+                            null,
+                            null);
             Runtime.getRuntime().addShutdownHook(new Thread(host::onShutdown));
             sandboxes.startSandbox(
                     Peers.startCommand(

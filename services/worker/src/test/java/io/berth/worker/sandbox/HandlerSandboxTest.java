@@ -288,7 +288,7 @@ class HandlerSandboxTest implements SandboxListener {
     void shouldNotStartOtherContentThanItsVersionWasMadeOf() throws Exception {
         final Path jar = JarMaker.jar(directory, "Handler", SOURCE);
         final String code = CodeContent.add(jar + "#example.Handler", CodeContent.of(jar));
-        host = new SandboxHost(SystemNanoClock.INSTANCE, directory, log::add);
+        host = new SandboxHost(SystemNanoClock.INSTANCE, directory, log::add, () -> {}, null, null);
         startSandbox(code);
         await(() -> heard.size() == 1);
         assertEquals("started 1", heard.get(0), log::toString);
@@ -299,7 +299,7 @@ class HandlerSandboxTest implements SandboxListener {
     }
 
     private void startFails(final String code, final String because, final boolean isFinal) {
-        host = new SandboxHost(SystemNanoClock.INSTANCE, directory, log::add);
+        host = new SandboxHost(SystemNanoClock.INSTANCE, directory, log::add, () -> {}, null, null);
         startSandbox(code);
         await(() -> heard.size() == 1);
         assertEquals("start failed 1", heard.get(0));
@@ -315,7 +315,7 @@ class HandlerSandboxTest implements SandboxListener {
 
     private void start(final String source) {
         JarMaker.jar(directory, "Handler", source);
-        host = new SandboxHost(SystemNanoClock.INSTANCE, directory, log::add);
+        host = new SandboxHost(SystemNanoClock.INSTANCE, directory, log::add, () -> {}, null, null);
         startSandbox("Handler.jar#example.Handler"); // relative to the code directory
         await(() -> heard.size() == 1);
         assertEquals("started 1", heard.get(0), () -> log.toString());

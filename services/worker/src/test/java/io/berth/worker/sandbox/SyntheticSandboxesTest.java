@@ -21,7 +21,8 @@ class SyntheticSandboxesTest implements SandboxListener {
     private final List<String> heard = new ArrayList<>();
     private long nowNs = 5;
     private byte[] lastResult;
-    private final SandboxHost host = new SandboxHost(() -> nowNs, Path.of(""), line -> {});
+    private final SandboxHost host =
+            new SandboxHost(() -> nowNs, Path.of(""), line -> {}, () -> {}, null, null);
 
     @Test
     void shouldTakeItsStartUpTime() {

@@ -1,4 +1,4 @@
-package io.berth.bench.latency;
+package io.berth.concurrent;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -6,20 +6,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Signals several processes with one command, so they pause and resume almost simultaneously. */
-final class Signals {
+public final class Signals {
     private static final long LIMIT_S = 5;
 
     private Signals() {}
 
-    /** Sends a signal, named as in kill(1), to the live processes in order. */
-    static void send(final String signal, final List<ProcessHandle> processes) {
+    /**
+     * Sends a signal, named as in kill(1), to the live processes in order. Returns whether it did.
+     */
+    public static boolean send(final String signal, final List<ProcessHandle> processes) {
         final List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
         processes.stream()
                 .filter(ProcessHandle::isAlive)
                 .map(process -> Long.toString(process.pid()))
                 .forEach(command::add);
         if (command.size() == 2) {
-            return;
+            return false;
         }
         try {
             final Process kill =
@@ -31,11 +33,12 @@ final class Signals {
                 kill.destroyForcibly();
                 throw new IllegalStateException("kill -" + signal + " hangs");
             }
+            return kill.exitValue() == 0;
         } catch (final IOException ex) {
             throw new IllegalStateException("cannot run kill: " + ex.getMessage(), ex);
         } catch (final InterruptedException ex) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", ex);
+            return false;
         }
     }
 }
