@@ -86,6 +86,7 @@ abstract class Conformance {
                                 Path.of(
                                         "../../docs/develop",
                                         language.name().replace("node", "nodejs") + ".md"))
+                        .concat(Files.readString(Path.of("../../docs/operate/upgrading.md")))
                         .replaceAll("\\s+", " ");
         final List<DynamicTest> tests = new ArrayList<>();
         for (final Path file : caseFiles()) {
