@@ -45,9 +45,9 @@ public enum FunctionSetting {
         return fieldsOf(manifest).at(path).asText();
     }
 
-    /** Sets the value, or removes it if it is empty. */
+    /** Sets the value, or removes it if it is null or empty. */
     public void set(final ObjectNode fields, final String value) {
-        if (!value.isEmpty()) {
+        if (value != null && !value.isEmpty()) {
             fields.withObject(path.head(), JsonNode.OverwriteMode.ALL, false)
                     .put(path.last().getMatchingProperty(), value);
         } else if (!fields.at(path).asText().isEmpty()) {

@@ -62,11 +62,9 @@ public record FunctionSpec(
 
     /** Returns the value of each setting that templates can express. */
     public Map<FunctionSetting, String> settings() {
-        return new EnumMap<>(
-                Map.of(
-                        FunctionSetting.DESCRIPTION,
-                        description,
-                        FunctionSetting.DEAD_LETTER_QUEUE,
-                        deadLetterTarget));
+        final Map<FunctionSetting, String> settings = new EnumMap<>(FunctionSetting.class);
+        settings.put(FunctionSetting.DESCRIPTION, description);
+        settings.put(FunctionSetting.DEAD_LETTER_QUEUE, deadLetterTarget);
+        return settings;
     }
 }
