@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.aws.FunctionName;
+import io.berth.client.AdminException;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Target;
 import io.berth.ops.MemoryCluster.Result;
@@ -204,6 +205,44 @@ class CatalogTest {
                 cluster.catalog.read(NAME).versions().versions().stream()
                         .map(Qualifier::name)
                         .toList());
+    }
+
+    @Test
+    void shouldReportAQueueThatTheEventStoreHasNoRoomFor() throws IOException {
+        cluster.events.isFull = true;
+        assertFails(
+                1,
+                "quota",
+                cluster.deploy(
+                        code,
+                        "FunctionName: f, DeadLetterQueue: {Type: SQS, TargetArn: '"
+                                + arnOf("q")
+                                + "'}"));
+        assertTrue(
+                cluster.create("f", code, ",'DeadLetterConfig':{'TargetArn':'" + arnOf("q") + "'}")
+                        .ok()
+                        .json()
+                        .get("StateReason")
+                        .asText()
+                        .contains("send it again"));
+        cluster.events.isFull = false;
+        cluster.berth("functions set f --dead-letter-queue", arnOf("q")).ok();
+        assertEquals("q", cluster.events.fail(Target.of(TENANT, "f")).queue());
+    }
+
+    @Test
+    void shouldDropAQueueOfAnEarlierReleaseAfterAnInterruptedRollback() {
+        cluster.berth("functions create f --code", code).ok();
+        cluster.berth("functions set f --dead-letter-queue", arnOf("q")).ok();
+        cluster.catalog.events.store.setDeadLetter(TENANT, "f", arnOf("q"));
+        atStep(
+                4,
+                () -> {
+                    throw new AdminException("the process is dead");
+                });
+        assertFails(1, "dead", cluster.berth("functions rollback f"));
+        cluster.events.follow(Target.of(TENANT, "f"), cluster.catalog.deadLetterQueue(NAME));
+        assertEquals("", cluster.events.fail(Target.of(TENANT, "f")).queue());
     }
 
     private void atStep(final int number, final Runnable other) {

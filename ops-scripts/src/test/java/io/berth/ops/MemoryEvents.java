@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 final class MemoryEvents {
     private final EventMachine machine = new EventMachine(new MemoryStore());
     final EventView view = machine.view();
+    volatile boolean isFull;
 
     private synchronized Outcome apply(final Command command) {
         return machine.apply(new LogEntry(LogEntry.FORMAT, 0, 0, 0, List.of(command))).get(0);
@@ -53,6 +54,9 @@ final class MemoryEvents {
             case QUEUES -> view.queues(request.parameter("tenant"), request.parameter("cursor"), 0);
             case CHECK_QUEUE -> List.of(Outcome.OK);
             case SET_DEAD_LETTER -> {
+                if (isFull && !request.parameter("queue").isEmpty()) {
+                    yield List.of(Outcome.TENANT_FULL);
+                }
                 DeadLetterSync.commands(
                                 view,
                                 function.get(),

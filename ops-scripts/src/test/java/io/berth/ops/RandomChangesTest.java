@@ -110,7 +110,7 @@ class RandomChangesTest {
                 new AtomicInteger(
                         random.nextBoolean()
                                 ? Integer.MAX_VALUE
-                                : random.nextInt(action.name().startsWith("TEMPLATE") ? 20 : 6));
+                                : random.nextInt(action.name().startsWith("TEMPLATE") ? 24 : 8));
         history.add(action + " " + wanted + " within " + steps + " steps");
         cluster.step =
                 () -> {

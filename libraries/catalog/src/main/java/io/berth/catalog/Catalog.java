@@ -11,11 +11,10 @@ import io.berth.client.FunctionVersions;
 import io.berth.client.Handovers;
 import io.berth.code.CodeClient;
 import io.berth.code.FunctionSetting;
+import io.berth.code.Manifest;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
-import io.berth.errors.UserError;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.NameText;
 import io.berth.wire.Qualifier;
 import java.io.IOException;
@@ -105,10 +104,7 @@ public final class Catalog {
 
     /** Returns the queue of {@code $LATEST}, which all versions use, or an empty string. */
     public String deadLetterQueue(final FunctionName name) {
-        final FunctionInfo latest = find(name.withQualifier(null));
-        return latest == null
-                ? ""
-                : FunctionSetting.DEAD_LETTER_QUEUE.in(files.manifestUnlessLost(latest.settings()));
+        return queueOf(find(name.withQualifier(null)));
     }
 
     /**
@@ -153,6 +149,17 @@ public final class Catalog {
             return deployInSteps(read, name, deploy);
         }
         final FunctionInfo before = change.redeploys() && read.exists() ? find(name) : null;
+        final boolean changesCode =
+                change instanceof final Change.Deploy deploy
+                        ? before == null
+                                || !before.settings().code().equals(deploy.settings().code())
+                        : change.redeploys();
+        if (changesCode) {
+            // This marks a queue from release 0.3 as a copy, which the store may then remove by
+            // itself.
+            events.offerDeadLetterQueue(
+                    name, () -> queueOf(before).isEmpty() ? null : queueOf(before));
+        }
         final Supplier<AdminReply> make =
                 () -> admin.change(client -> change.make(client.versions(), read));
         final AdminReply reply = change.handOver(new Handovers(admin), read, make);
@@ -160,35 +167,20 @@ public final class Catalog {
             return Optional.empty();
         }
         require(name, reply);
-        if (change.redeploys()) {
-            copyDeadLetterQueue(name, before == null ? null : before.settings(), change);
+        if (changesCode) {
+            events.offerDeadLetterQueue(name, () -> changedQueue(before, find(name)));
         }
         return Optional.of(reply.version());
     }
 
-    /** The event store also follows by itself, but only within a second, and not in release 0.3. */
-    private void copyDeadLetterQueue(
-            final FunctionName name, final FunctionSettings before, final Change change) {
-        try {
-            final FunctionSettings after =
-                    change instanceof final Change.Deploy deploy
-                            ? deploy.settings()
-                            : describe(read(name)).settings();
-            if (before == null || !before.code().equals(after.code())) {
-                final String queue = queueOf(after);
-                if (!queue.equals(queueOf(before))) {
-                    events.copyDeadLetterQueue(name, queue);
-                }
-            }
-        } catch (final Failure | UserError failure) {
-            events.warnOfStaleQueue(name, failure);
-        }
+    private String changedQueue(final FunctionInfo before, final FunctionInfo after) {
+        return queueOf(after).equals(queueOf(before)) ? null : queueOf(after);
     }
 
-    private String queueOf(final FunctionSettings settings) {
-        return settings == null || settings.kind() != SandboxKind.PROCESS
-                ? ""
-                : FunctionSetting.DEAD_LETTER_QUEUE.in(files.manifest(settings));
+    private String queueOf(final FunctionInfo function) {
+        final Manifest manifest =
+                function == null ? null : files.manifestUnlessLost(function.settings());
+        return manifest == null ? "" : FunctionSetting.DEAD_LETTER_QUEUE.in(manifest);
     }
 
     /** Below feature level 3, each option takes a log entry of its own. */
@@ -226,8 +218,7 @@ public final class Catalog {
                             : 0);
         } catch (final Failure ex) {
             throw new Failure(
-                    ex instanceof ChangeRejected ? Failure.Kind.CONFLICT : ex.kind(),
-                    ex.getMessage() + "; its code and other settings were deployed");
+                    ex.kind(), ex.getMessage() + "; its code and other settings were deployed");
         }
     }
 

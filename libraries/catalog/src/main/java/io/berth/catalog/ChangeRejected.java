@@ -12,6 +12,11 @@ public final class ChangeRejected extends Failure {
 
     ChangeRejected(final FunctionName function, final RejectReason reason) {
         super(
+                switch (reason) {
+                    case UNKNOWN_FUNCTION -> Kind.NOT_FOUND;
+                    case TOO_MANY_FUNCTIONS -> Kind.STORAGE_FULL;
+                    default -> Kind.CONFLICT;
+                },
                 "cannot change function %s/%s: %s"
                         .formatted(function.tenant(), function.inCluster(), explain(reason)));
         this.function = function;

@@ -1,8 +1,11 @@
 package io.berth.catalog;
 
 import io.berth.aws.FunctionName;
+import io.berth.client.ClusterHandle;
 import io.berth.concurrent.TenantPool;
+import io.berth.errors.Errors;
 import io.berth.errors.Failure;
+import io.berth.errors.UserError;
 import io.berth.events.Broker;
 import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
@@ -11,11 +14,12 @@ import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.QueueArn;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The settings of functions that the event store keeps. A cluster need not have one. Thread-safe.
@@ -27,15 +31,23 @@ public final class EventSettings {
                     + " or on servers with 'berth events init'";
 
     public final EventClient store;
-    private final Duration removalWait;
+
+    /** This client does not wait for a leader. */
+    public final EventClient quick;
+
+    private final boolean isServer;
     private final Consumer<String> warnings;
     private final TenantPool removals = new TenantPool("berth-event-settings", 4);
 
-    /** {@code removalWait} is how long a deletion waits for the removal of its settings. */
+    /** A server finishes a slow removal in the background, which a command cannot. */
     public EventSettings(
-            final EventClient store, final Duration removalWait, final Consumer<String> warnings) {
-        this.store = store;
-        this.removalWait = removalWait;
+            final ClusterHandle cluster,
+            final Duration timeout,
+            final boolean isServer,
+            final Consumer<String> warnings) {
+        store = new EventClient(cluster, timeout);
+        quick = new EventClient(cluster, Duration.ZERO);
+        this.isServer = isServer;
         this.warnings = warnings;
     }
 
@@ -52,24 +64,23 @@ public final class EventSettings {
     }
 
     /**
-     * Tells the store the queue of a function's manifest. The function has changed by now, so a
-     * failure only warns.
+     * Sends the queue that a user has named, even if it is unchanged. Returns why that failed, if
+     * it did.
      */
-    public void copyDeadLetterQueue(final FunctionName name, final String arn) {
-        try {
-            require(store.copyDeadLetter(name.tenant(), name.name(), arn), null);
-        } catch (final EventStoreException | Failure | IllegalArgumentException failure) {
-            warnOfStaleQueue(name, failure);
-        }
+    public Optional<String> confirmDeadLetterQueue(final FunctionName name, final String arn) {
+        return failureOf(
+                () -> require(store.copyDeadLetter(name.tenant(), name.name(), arn), null));
     }
 
-    void warnOfStaleQueue(final FunctionName name, final RuntimeException cause) {
-        if (!(cause instanceof final EventStoreException known)
-                || known.outcome() != Outcome.NO_STORE) {
-            warnings.accept(
-                    "%s/%s is changed, but the event store has not confirmed its dead-letter queue: %s"
-                            .formatted(name.tenant(), name.name(), cause.getMessage()));
-        }
+    /**
+     * Sends the supplied queue, unless it is null. A failure only warns, since the store also
+     * follows by itself.
+     */
+    void offerDeadLetterQueue(final FunctionName name, final Supplier<String> queue) {
+        final Consumer<String> copy =
+                arn -> require(quick.copyDeadLetter(name.tenant(), name.name(), arn), null);
+        failureOf(() -> Optional.ofNullable(queue.get()).ifPresent(copy))
+                .ifPresent(why -> warn(name, "its dead-letter queue is not confirmed: " + why));
     }
 
     /**
@@ -78,43 +89,55 @@ public final class EventSettings {
      */
     void onDeleted(final FunctionName name) {
         final long deletedAtMs = System.currentTimeMillis();
-        final AtomicBoolean hasReturned = new AtomicBoolean();
-        final AtomicBoolean mayRemain = new AtomicBoolean();
+        final Consumer<String> leftOver =
+                why ->
+                        warn(
+                                name,
+                                "if it had an event configuration, remove that with 'berth events config NAME --reset': "
+                                        + why);
+        final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        // Once the deletion has returned, the name may be in use again.
+        final Predicate<InvokeConfig> isOld =
+                config -> !ended.isDone() || config.modifiedAtMs() <= deletedAtMs;
         final Runnable removal =
                 () -> {
-                    store.endpoints(); // This throws without a store, which deserves no warning.
-                    mayRemain.set(true);
-                    // Once the deletion has returned, the name may be in use again.
-                    remove(
-                            name,
-                            config -> !hasReturned.get() || config.modifiedAtMs() <= deletedAtMs);
-                    mayRemain.set(false);
+                    failureOf(() -> remove(isServer ? store : quick, name, isOld))
+                            .ifPresent(leftOver);
+                    ended.complete(true);
                 };
-        CompletableFuture.completedFuture(name)
-                .thenRunAsync(removal, removals.of(name.tenant()))
-                .orTimeout(removalWait.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> null)
-                .join();
-        hasReturned.set(true);
-        if (mayRemain.get()) {
-            warnings.accept(
-                    "the event store did not respond; if %s/%s still has an event configuration, remove it with 'berth events config NAME --reset'"
-                            .formatted(name.tenant(), name.inCluster()));
+        failureOf(() -> removals.of(name.tenant()).execute(removal)).ifPresent(leftOver);
+        ended.completeOnTimeout(isServer, isServer ? 250 : 3_000, TimeUnit.MILLISECONDS);
+        if (!ended.join()) {
+            leftOver.accept("the event store did not respond");
         }
     }
 
-    private void remove(final FunctionName name, final Predicate<InvokeConfig> isOld) {
-        if (name.qualifier() == null) {
-            store.copyDeadLetter(name.tenant(), name.name(), "");
+    private static void remove(
+            final EventClient from, final FunctionName name, final Predicate<InvokeConfig> isOld) {
+        final String qualifier = name.qualifier();
+        if (qualifier == null) {
+            from.copyDeadLetter(name.tenant(), name.name(), "");
         }
-        store.configs(name.tenant(), name.name()).stream()
+        from.configs(name.tenant(), name.name()).stream()
                 .filter(isOld)
                 .map(InvokeConfig::target)
-                .filter(
-                        target ->
-                                name.qualifier() == null
-                                        || name.qualifier().equals(target.qualifier()))
-                .forEach(store::deleteConfig);
+                .filter(target -> qualifier == null || qualifier.equals(target.qualifier()))
+                .forEach(from::deleteConfig);
+    }
+
+    private void warn(final FunctionName name, final String text) {
+        warnings.accept("function " + name.tenant() + '/' + name.inCluster() + ": " + text);
+    }
+
+    private static Optional<String> failureOf(final Runnable requests) {
+        try {
+            requests.run();
+            return Optional.empty();
+        } catch (final EventStoreException ex) {
+            return Optional.of(ex.getMessage()).filter(any -> ex.outcome() != Outcome.NO_STORE);
+        } catch (final Failure | UserError | IllegalArgumentException ex) {
+            return Optional.of(Errors.reason(ex));
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.berth.deploy;
 
+import io.berth.aws.FunctionName;
 import io.berth.catalog.EventSettings;
 import io.berth.errors.Failure;
 import io.berth.events.EventStoreException;
@@ -8,8 +9,9 @@ import io.berth.events.Outcome;
 import io.berth.events.Target;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +30,9 @@ final class EventChanges {
     void plan() throws IOException {
         try {
             planConfigs();
-            checkDeadLetterQueues();
+            for (final FunctionSpec spec : plan.wanted.functions()) {
+                planDeadLetterQueue(spec);
+            }
             new ScheduleChanges(plan).plan();
             new MappingChanges(plan).plan();
         } catch (final EventStoreException ex) {
@@ -128,15 +132,46 @@ final class EventChanges {
         EventSettings.require(outcome, null);
     }
 
-    private void checkDeadLetterQueues() throws IOException {
-        for (final FunctionSpec spec :
-                cluster == null ? List.<FunctionSpec>of() : plan.wanted.functions()) {
+    /**
+     * The queue changes with its function. This step fails unless the store has it too, also after
+     * an interrupted release.
+     */
+    private void planDeadLetterQueue(final FunctionSpec spec) throws IOException {
+        final String queue = spec.deadLetterTarget();
+        final Plan.Resource resource = new Plan.Resource("dead-letter queue", spec.name());
+        final Set<String> possible = new HashSet<>();
+        plan.known(
+                        release ->
+                                release.functions().stream()
+                                        .filter(one -> one.name().equals(spec.name())))
+                .forEach(one -> possible.add(one.deadLetterTarget()));
+        possible.add(
+                cluster == null
+                        ? ""
+                        : cluster.catalog.deadLetterQueue(cluster.nameOf(spec.name())));
+        if (cluster != null) {
             plan.attempt(
                     spec.position(),
-                    new Plan.Resource("dead-letter queue", spec.name()),
-                    () ->
-                            cluster.catalog.events.checkDeadLetterQueue(
-                                    cluster.tenant, spec.deadLetterTarget()));
+                    resource,
+                    () -> cluster.catalog.events.checkDeadLetterQueue(cluster.tenant, queue));
+        }
+        final Step step = () -> confirm(cluster.nameOf(spec.name()), queue);
+        if (possible.equals(Set.of(""))) {
+            if (!queue.isEmpty()) {
+                plan.create(Plan.Phase.EVENT_SETTINGS, resource, queue, step);
+            }
+        } else if (queue.isEmpty()) {
+            plan.delete(Plan.Phase.EVENT_SETTINGS, resource, step);
+        } else {
+            final Differences found = new Differences().name("queue", possible, Set.of(queue));
+            plan.update(Plan.Phase.EVENT_SETTINGS, resource, found, step);
+        }
+    }
+
+    private void confirm(final FunctionName name, final String queue) {
+        final Optional<String> failure = cluster.catalog.events.confirmDeadLetterQueue(name, queue);
+        if (failure.isPresent()) {
+            throw new Failure(failure.get());
         }
     }
 }

@@ -40,7 +40,6 @@ final class FunctionChanges {
     private final Plan plan;
     private final AppCluster cluster;
     private final LayerChanges layers;
-    private boolean isStoreAway;
 
     FunctionChanges(final Plan plan, final LayerChanges layers) {
         this.plan = plan;
@@ -96,24 +95,6 @@ final class FunctionChanges {
         }
         new AliasChanges(plan, spec).plan(exists ? live : null, manifest);
         new UrlChanges(plan, spec).plan(exists ? live : null);
-        showDeadLetterQueue(spec, FunctionSetting.DEAD_LETTER_QUEUE.in(now));
-    }
-
-    /** A plan lists the queue as a resource, although it changes with its function. */
-    private void showDeadLetterQueue(final FunctionSpec spec, final String now) {
-        final Plan.Resource resource = new Plan.Resource("dead-letter queue", spec.name());
-        final String queue = spec.deadLetterTarget();
-        if (!now.isEmpty() && !queue.isEmpty()) {
-            plan.update(
-                    Plan.Phase.EVENT_SETTINGS,
-                    resource,
-                    new Differences().name("queue", now, queue),
-                    () -> {});
-        } else if (!queue.isEmpty()) {
-            plan.create(Plan.Phase.EVENT_SETTINGS, resource, queue, () -> {});
-        } else if (!now.isEmpty()) {
-            plan.delete(Plan.Phase.EVENT_SETTINGS, resource, () -> {});
-        }
     }
 
     private FunctionSettings settingsOf(final StoredFunction live, final FunctionSpec spec) {
@@ -252,7 +233,7 @@ final class FunctionChanges {
         final StoredFunction live = cluster.function(name);
         final BooleanSupplier isIdle =
                 () ->
-                        (isStoreAway || !hasDueEvents(name))
+                        !hasDueEvents(name)
                                 && live.versions().versions().stream()
                                         .allMatch(one -> cluster.isIdle(live.as(one.name())));
         if (!isIdle.getAsBoolean()) {
@@ -266,12 +247,12 @@ final class FunctionChanges {
 
     private boolean hasDueEvents(final String name) {
         try {
-            return Page.all(cursor -> cluster.events.queues(cluster.tenant, cursor))
+            return Page.all(cursor -> cluster.catalog.events.quick.queues(cluster.tenant, cursor))
                     .filter(queue -> queue.function().equals(name))
                     .anyMatch(
                             it -> it.counts().running() > 0 || it.overdueMs() > 0 && !it.paused());
         } catch (final EventStoreException noStore) {
-            isStoreAway = true;
+
             return false;
         }
     }

@@ -29,7 +29,6 @@ import io.berth.client.TenantQuotas;
 import io.berth.client.WorkerInfo;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
-import io.berth.events.EventClient;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -49,7 +48,6 @@ import java.util.function.Supplier;
 public class AdminSession implements Admin, AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration REMOVAL_WAIT = Duration.ofSeconds(3);
 
     private final AdminClient client;
     private final ClusterHandle cluster;
@@ -77,10 +75,7 @@ public class AdminSession implements Admin, AutoCloseable {
 
     /** Returns the cluster's catalog, which is usable while this session is open. */
     public Catalog catalog(final Consumer<String> warnings) {
-        return new Catalog(
-                this,
-                cluster,
-                new EventSettings(new EventClient(cluster, timeout), REMOVAL_WAIT, warnings));
+        return new Catalog(this, cluster, new EventSettings(cluster, timeout, false, warnings));
     }
 
     public SiteCatalog sites() {

@@ -1,5 +1,6 @@
 package io.berth.ops.command;
 
+import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.DeclaredOptions;
 import io.berth.catalog.FunctionDefinition;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,6 +80,12 @@ final class CodeOptions extends SettingOptions {
             options.set(draft -> draft.runtimeName = FunctionRuntime.nameWithVersion(runtime));
         }
         sandbox.applyTo(options);
+    }
+
+    /** Returns why the event store has not taken the given queue, if it has not. */
+    Optional<String> confirmDeadLetterQueue(final Catalog catalog, final FunctionName name) {
+        return Optional.ofNullable(deadLetterQueue)
+                .flatMap(arn -> catalog.events.confirmDeadLetterQueue(name, arn.strip()));
     }
 
     void checkDeadLetterQueue(final Catalog catalog, final String tenant) {

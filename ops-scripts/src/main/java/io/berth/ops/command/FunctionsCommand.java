@@ -167,8 +167,12 @@ public final class FunctionsCommand {
         @Override
         Map<String, ?> ask(final AdminSession cell) {
             function.resolve(cell);
-            return new FunctionUpdate(cell, settings, output)
-                    .set(function.tenant(), function.name(), before -> store(cell, before));
+            final Map<String, ?> report =
+                    new FunctionUpdate(cell, settings, output)
+                            .set(function.tenant(), function.name(), before -> store(cell, before));
+            final FunctionName name = new FunctionName(function.tenant(), function.name());
+            process.confirmDeadLetterQueue(catalog(cell), name).ifPresent(output::warn);
+            return report;
         }
 
         private FunctionSettings store(final AdminSession cell, final FunctionInfo before) {

@@ -62,7 +62,6 @@ import org.agrona.CloseHelper;
 /** A running front end: its routes, its HTTP server and its cluster clients. */
 public final class FrontEnd implements Monitored, AutoCloseable {
     private static final long CARE_PERIOD_MS = 1_000;
-    private static final Duration REMOVAL_WAIT = Duration.ofMillis(250);
     private static final long LAST_ANSWERS_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final FrontEndSettings settings;
@@ -107,9 +106,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         secondClient = new OnDemandClient(cell::connectForCalls);
         catalog =
                 new Catalog(
-                        cell,
-                        handle,
-                        new EventSettings(new EventClient(handle), REMOVAL_WAIT, log));
+                        cell, handle, new EventSettings(handle, Duration.ofSeconds(10), true, log));
         control = new ControlPlane(catalog, log);
         nameTenants();
         final Authenticator gate =

@@ -85,6 +85,10 @@ final class Configuration {
         if (memoryMb != null) {
             definition.settings = settings().with(s -> s.memoryMb = memoryMb);
         }
+        // Release 0.3 stores even an empty description, and both must write the same manifest.
+        if (input.has("Description")) {
+            definition.fields.put("Description", "");
+        }
         for (final FunctionSetting setting : FunctionSetting.values()) {
             input.setting(setting).ifPresent(value -> setting.set(definition.fields, value));
         }

@@ -92,6 +92,9 @@ final class FunctionRoutes {
                                 return wanted.store(archive, warnings);
                             });
 
+            if (input.isSet("DeadLetterConfig")) {
+                confirmDeadLetterQueue(name, input, warnings);
+            }
             return warnings.respond(
                     201,
                     pending(changed(deployed), warnings).put("FunctionArn", name.arn()),
@@ -131,9 +134,7 @@ final class FunctionRoutes {
         final Input input = Input.of(request);
         checkDeadLetterQueue(name, input);
         update(name, input, null, false, warnings);
-        // Sending the same queue again repairs an event store of release 0.3.
-        input.setting(FunctionSetting.DEAD_LETTER_QUEUE)
-                .ifPresent(arn -> catalog.events.copyDeadLetterQueue(name, arn));
+        confirmDeadLetterQueue(name, input, warnings);
         return warnings.respond(200, inProgress(changed(name), warnings), name, log);
     }
 
@@ -144,6 +145,15 @@ final class FunctionRoutes {
                     catalog.events.checkDeadLetterQueue(name.tenant(), arn);
                     return arn;
                 });
+    }
+
+    /** The function has already changed, so a failure here must not fail the request. */
+    private void confirmDeadLetterQueue(
+            final FunctionName name, final Input input, final Warnings warnings) {
+        input.setting(FunctionSetting.DEAD_LETTER_QUEUE)
+                .flatMap(arn -> catalog.events.confirmDeadLetterQueue(name, arn))
+                .map(why -> "DeadLetterConfig may have no effect until you send it again: " + why)
+                .ifPresent(warnings::add);
     }
 
     /** Returns the name of the published version, or else that of the function. */
