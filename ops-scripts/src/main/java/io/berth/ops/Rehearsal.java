@@ -19,7 +19,9 @@ final class Rehearsal {
                     "io/aeron/cluster/client/",
                     "io/aeron/cluster/codecs/",
                     "io/berth/client/",
-                    "io/berth/ops/cell/",
+                    "io/berth/ops/admin/",
+                    "io/berth/catalog/",
+                    "io/berth/text/",
                     "io/berth/ops/output/TextTable",
                     "io/berth/schemas/protocol/");
 

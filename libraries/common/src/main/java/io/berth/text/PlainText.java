@@ -24,7 +24,7 @@ public final class PlainText {
         return Amounts.number(value);
     }
 
-    /** Returns the shortest text that this converter parses to the same duration. */
+    /** Returns the shortest text that the command line parses to the same duration. */
     public static String duration(final Duration duration) {
         final long us = duration.toNanos() / 1_000;
         if (us % 1_000 != 0) {
