@@ -1,11 +1,9 @@
 package io.berth.proof.command;
 
-import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Machine;
-import io.berth.ops.output.ProgressLine;
 import io.berth.proof.allocation.AllocationBench;
 import io.berth.proof.allocation.AllocationResult;
 import io.berth.proof.allocation.AllocationSettings;
@@ -71,14 +69,11 @@ public final class BenchAllocCommand extends ReportingCommand {
     protected void execute() {
         final AllocationSettings settings = Checks.settings(AllocationSettings.class, this);
         out.println("machine: " + Machine.describe());
-        final ProgressLine progress = output.progress();
-        final AllocationResult result;
-        final AllocationBench bench = new AllocationBench(settings, progress::update);
-        try (Cleanup cleanup = new Cleanup("berth-end-alloc", bench::close)) {
-            result = bench.run();
-        } finally {
-            progress.clear();
-        }
+        final AllocationResult result =
+                Benchmarks.measure(
+                        output,
+                        steps -> new AllocationBench(settings, steps),
+                        AllocationBench::run);
         result.print(out);
         writeJson(report(settings, result));
         if (result.ended() > 0) {

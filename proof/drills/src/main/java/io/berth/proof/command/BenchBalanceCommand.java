@@ -1,26 +1,21 @@
 package io.berth.proof.command;
 
-import io.berth.concurrent.Cleanup;
-import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.Machine;
-import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.balance.BalanceBench;
 import io.berth.proof.balance.Comparison;
 import io.berth.proof.balance.Host;
 import io.berth.proof.balance.Part;
 import io.berth.text.PlainText;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -60,7 +55,8 @@ final class BenchBalanceCommand extends ReportingCommand {
     protected void execute() {
         Checks.range("--rounds", rounds, 1, 100);
         checkTurn(turn);
-        final List<Part> parts = parts();
+        final List<Part> parts =
+                only == null ? Choices.of(Part.class) : Benchmarks.parts(Part.class, only);
         final Host host = Host.local();
         host.obstacle(parts)
                 .ifPresent(
@@ -68,17 +64,11 @@ final class BenchBalanceCommand extends ReportingCommand {
                             throw new UserError(obstacle);
                         });
 
-        final ProgressLine progress = output.progress();
-        final BalanceBench bench =
-                new BalanceBench(host, rounds, (int) turn.toSeconds(), progress::update);
-        final BalanceBench.Report report;
-        try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
-            report = bench.run(parts);
-        } catch (final IOException ex) {
-            throw new Failure(Errors.reason(ex), ex);
-        } finally {
-            progress.clear();
-        }
+        final BalanceBench.Report report =
+                Benchmarks.measure(
+                        output,
+                        steps -> new BalanceBench(host, rounds, (int) turn.toSeconds(), steps),
+                        bench -> bench.run(parts));
         print(report.comparisons());
         final Map<String, Object> json = new LinkedHashMap<>();
         json.put("machine", Machine.describe());
@@ -90,27 +80,6 @@ final class BenchBalanceCommand extends ReportingCommand {
         if (!report.failures().isEmpty()) {
             throw new Failure("calls failed: " + String.join("; ", report.failures()));
         }
-    }
-
-    private List<Part> parts() {
-        return only == null
-                ? Choices.of(Part.class)
-                : Stream.of(only.split(",", -1))
-                        .map(BenchBalanceCommand::part)
-                        .distinct()
-                        .sorted()
-                        .toList();
-    }
-
-    private static Part part(final String name) {
-        return Choices.find(Part.class, name.strip())
-                .orElseThrow(
-                        () ->
-                                new UserError(
-                                        "--only: there is no part '"
-                                                + name
-                                                + "'; choose "
-                                                + Choices.either(Part.class)));
     }
 
     private void print(final List<Comparison> comparisons) {

@@ -5,7 +5,6 @@ import io.berth.bench.latency.PairedRatio;
 import io.berth.concurrent.Cleanup;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
-import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.cli.ReportingCommand;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -121,20 +119,7 @@ final class BenchColdCommand extends ReportingCommand {
         if (only == null) {
             return functions.isEmpty() ? Choices.of(Part.class) : List.of();
         }
-        return Stream.of(only.split(",", -1))
-                .map(BenchColdCommand::part)
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    private static Part part(final String name) {
-        return Choices.find(Part.class, name.strip())
-                .orElseThrow(
-                        () ->
-                                new UserError(
-                                        "--only: there is no part '%s'; choose %s"
-                                                .formatted(name, Choices.either(Part.class))));
+        return Benchmarks.parts(Part.class, only);
     }
 
     private static void requireInterpreter(final Part part) {

@@ -1,5 +1,7 @@
 package io.berth.proof.command;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.berth.bench.Target;
 import io.berth.bench.latency.HistogramFiles;
 import io.berth.bench.latency.LatencyBench;
@@ -214,15 +216,12 @@ public final class BenchCommand extends ReportingCommand implements ProofCommand
                 () ->
                         new LatencyPlan(
                                 count,
-                                orElse(turn, quick ? QUICK_SLICE : SLICE).toNanos(),
+                                requireNonNullElse(turn, quick ? QUICK_SLICE : SLICE).toNanos(),
                                 RUN_IN.toNanos(),
-                                orElse(warmUp, quick ? QUICK_WARM_UP : WARM_UP).toNanos(),
+                                requireNonNullElse(warmUp, quick ? QUICK_WARM_UP : WARM_UP)
+                                        .toNanos(),
                                 window,
                                 quick ? QUICK_PERCENTS : PERCENTS));
-    }
-
-    private static Duration orElse(final Duration value, final Duration otherwise) {
-        return value == null ? otherwise : value;
     }
 
     /** Returns the subjects that this machine can run, and prints why the others are skipped. */

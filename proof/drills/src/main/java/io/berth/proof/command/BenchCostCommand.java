@@ -7,13 +7,9 @@ import static io.berth.proof.balance.CostBench.NGINX;
 import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.bench.latency.ThreadTimes;
-import io.berth.concurrent.Cleanup;
-import io.berth.errors.Errors;
-import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Machine;
-import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.balance.CostBench;
 import io.berth.proof.balance.CostBench.Sample;
@@ -22,7 +18,6 @@ import io.berth.proof.balance.Host;
 import io.berth.proof.balance.Part;
 import io.berth.proof.output.PlotFile;
 import io.berth.text.PlainText;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,24 +129,15 @@ final class BenchCostCommand extends ReportingCommand {
                         missing -> {
                             throw new UserError("this benchmark " + missing);
                         });
-        final ProgressLine progress = output.progress();
-        final CostBench bench =
-                new CostBench(
-                        host,
-                        new CostBench.Settings(
-                                baseline,
-                                rounds,
-                                (int) turn.toSeconds(),
-                                (int) warmUp.toSeconds(),
-                                plot != null),
-                        progress::update);
-        try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
-            return bench.run();
-        } catch (final IOException ex) {
-            throw new Failure(Errors.reason(ex), ex);
-        } finally {
-            progress.clear();
-        }
+        final CostBench.Settings settings =
+                new CostBench.Settings(
+                        baseline,
+                        rounds,
+                        (int) turn.toSeconds(),
+                        (int) warmUp.toSeconds(),
+                        plot != null);
+        return Benchmarks.measure(
+                output, steps -> new CostBench(host, settings, steps), CostBench::run);
     }
 
     private void addRows(final String name, final Results<String, Sample> results) {

@@ -1,5 +1,7 @@
 package io.berth.proof.command;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.berth.bench.BenchJvm;
 import io.berth.bench.BenchResult;
 import io.berth.bench.BenchSettings;
@@ -141,15 +143,11 @@ public final class BenchHeartCommand extends ReportingCommand {
         return new BenchSettings(
                 BenchSettings.sizes(sizes != null ? sizes : quick ? QUICK_SIZES : SIZES),
                 BenchSettings.benchmarks(only),
-                orElse(warmUps, quick ? QUICK_WARM_UPS : WARM_UPS),
-                orElse(iterations, quick ? QUICK_ITERATIONS : ITERATIONS),
-                orElse(iterationMs, quick ? QUICK_MS : ITERATION_MS),
-                orElse(repetitions, quick ? QUICK_REPETITIONS : REPETITIONS),
+                requireNonNullElse(warmUps, quick ? QUICK_WARM_UPS : WARM_UPS),
+                requireNonNullElse(iterations, quick ? QUICK_ITERATIONS : ITERATIONS),
+                requireNonNullElse(iterationMs, quick ? QUICK_MS : ITERATION_MS),
+                requireNonNullElse(repetitions, quick ? QUICK_REPETITIONS : REPETITIONS),
                 !noHugePages);
-    }
-
-    private static int orElse(final Integer value, final int otherwise) {
-        return value == null ? otherwise : value;
     }
 
     private static String describe(final BenchSettings settings) {

@@ -1,10 +1,8 @@
 package io.berth.proof.command;
 
-import io.berth.concurrent.Cleanup;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Machine;
-import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.process.PerSandboxBench;
@@ -44,14 +42,11 @@ public final class BenchPerSandboxCommand extends ReportingCommand {
         Checks.range("--calls", calls, 64, 1_024);
         Checks.range("--rounds", rounds, 5, 1_000);
         out.println("machine: " + Machine.describe());
-        final ProgressLine progress = output.progress();
-        final PerSandboxBench bench = new PerSandboxBench(calls, progress::update);
-        final List<Row> rows;
-        try (Cleanup cleanup = new Cleanup("berth-end-per-sandbox", bench::close)) {
-            rows = bench.run(rounds);
-        } finally {
-            progress.clear();
-        }
+        final List<Row> rows =
+                Benchmarks.measure(
+                        output,
+                        steps -> new PerSandboxBench(calls, steps),
+                        bench -> bench.run(rounds));
         TextTable.of(rows)
                 .column("function", Row::function)
                 .column("slots", row -> row.sandboxes() + "x" + row.perSandbox())

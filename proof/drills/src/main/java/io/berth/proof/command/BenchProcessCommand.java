@@ -1,14 +1,12 @@
 package io.berth.proof.command;
 
-import io.berth.concurrent.Cleanup;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Machine;
-import io.berth.ops.output.ProgressLine;
+import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.process.ProcessBench;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,21 +42,15 @@ public final class BenchProcessCommand extends ReportingCommand {
         Checks.range("--starts", starts, 1, 1_000);
         Checks.range("--calls", calls, 1, 1_000_000);
         out.println("machine: " + Machine.describe());
-        final ProgressLine progress = output.progress();
-        final ProcessBench bench = new ProcessBench(progress::update);
-        final List<ProcessBench.Row> rows;
-        try (Cleanup cleanup = new Cleanup("berth-end-process", bench::close)) {
-            rows = bench.run(starts, calls);
-        } finally {
-            progress.clear();
-        }
+        final List<ProcessBench.Row> rows =
+                Benchmarks.measure(output, ProcessBench::new, bench -> bench.run(starts, calls));
         TextTable.of(rows)
                 .column("what", ProcessBench.Row::what)
-                .column("p50 ms", row -> number(row.ms()))
+                .column("p50 ms", row -> ReportText.decimal(3, row.ms()))
                 .column("floor", ProcessBench.Row::floor)
-                .column("floor ms", row -> number(row.floorMs()))
-                .column("ratio", row -> number(row.ms() / row.floorMs()))
-                .column("above ms", row -> number(row.aboveMs()))
+                .column("floor ms", row -> ReportText.decimal(3, row.floorMs()))
+                .column("ratio", row -> ReportText.decimal(3, row.ms() / row.floorMs()))
+                .column("above ms", row -> ReportText.decimal(3, row.aboveMs()))
                 .column(
                         "target",
                         row ->
@@ -66,9 +58,5 @@ public final class BenchProcessCommand extends ReportingCommand {
                                         + (row.aboveMs() <= row.allowedMs() ? " met" : " MISSED"))
                 .print(out);
         writeJson(Map.of("machine", Machine.describe(), "rows", rows));
-    }
-
-    private static String number(final double value) {
-        return String.format(Locale.ROOT, "%.3f", value);
     }
 }

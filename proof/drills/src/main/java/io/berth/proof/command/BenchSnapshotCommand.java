@@ -1,11 +1,9 @@
 package io.berth.proof.command;
 
-import io.berth.concurrent.Cleanup;
 import io.berth.errors.Failure;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.Machine;
-import io.berth.ops.output.ProgressLine;
 import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.snapshot.SnapshotBench;
@@ -83,14 +81,9 @@ public final class BenchSnapshotCommand extends ReportingCommand {
     protected void execute() {
         final SnapshotSettings settings = Checks.settings(SnapshotSettings.class, this);
         out.println("machine: " + Machine.describe());
-        final ProgressLine progress = output.progress();
-        final SnapshotResult result;
-        final SnapshotBench bench = new SnapshotBench(settings, progress::update);
-        try (Cleanup cleanup = new Cleanup("berth-end-bench", bench::close)) {
-            result = bench.run();
-        } finally {
-            progress.clear();
-        }
+        final SnapshotResult result =
+                Benchmarks.measure(
+                        output, steps -> new SnapshotBench(settings, steps), SnapshotBench::run);
         print(result);
         final Map<String, Object> report = new LinkedHashMap<>();
         report.put("machine", Machine.describe());

@@ -1,15 +1,11 @@
 package io.berth.proof.command;
 
 import io.berth.bench.Target;
-import io.berth.concurrent.Cleanup;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
-import io.berth.ops.output.Machine;
-import io.berth.ops.output.ProgressLine;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.transfer.TransferBench;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,20 +28,10 @@ public final class BenchTransferCommand extends ReportingCommand {
     @Override
     protected void execute() {
         Checks.range("--rounds", rounds, 1, 1_000);
-        final ProgressLine progress = output.progress();
-        final Harness harness = new Harness(progress::update);
-        final List<Target> targets;
-        try (Cleanup cleanup = new Cleanup("berth-end-transfer", harness::close)) {
-            targets = TransferBench.measure(harness, rounds);
-        } finally {
-            progress.clear();
-        }
+        final List<Target> targets =
+                Benchmarks.measure(
+                        output, Harness::new, harness -> TransferBench.measure(harness, rounds));
         BenchHeartCommand.print(targets, out);
-        writeJson(
-                Map.of(
-                        "machine",
-                        Machine.describe(),
-                        "targets",
-                        targets.stream().map(Target::toMap).toList()));
+        writeJson(Benchmarks.report(targets));
     }
 }

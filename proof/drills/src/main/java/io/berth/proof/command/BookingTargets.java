@@ -19,12 +19,8 @@ final class BookingTargets {
 
     static List<Target> measure(final int rounds, final ProgressLine progress) {
         final SharingBench sharing = new SharingBench(rounds, progress::update);
-        final List<Target> targets = new ArrayList<>();
-        try (Cleanup cleanup = new Cleanup("berth-end-sharing", sharing::close)) {
-            targets.addAll(sharing.run());
-        } finally {
-            progress.clear();
-        }
+        final List<Target> targets =
+                new ArrayList<>(Benchmarks.run(progress, sharing, SharingBench::run));
         targets.add(gap(rounds, progress));
         return targets;
     }

@@ -9,6 +9,7 @@ import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.command.PolicyOptions;
 import io.berth.ops.output.JsonReport;
 import io.berth.ops.output.ProgressLine;
+import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.output.PlotFile;
 import io.berth.proof.simulate.DayPlot;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -253,9 +253,7 @@ public final class SimulateCommand extends ReportingCommand implements ProofComm
         TextTable.of(results)
                 .column("CASE", SurgeSimulator.Result::surge)
                 .column("POLICY", SurgeSimulator.Result::policy)
-                .column(
-                        "SLOW S",
-                        result -> String.format(Locale.ROOT, "%.2f", result.slowSeconds()))
+                .column("SLOW S", result -> ReportText.decimal(2, result.slowSeconds()))
                 .column("REJECTED", SurgeSimulator.Result::rejected)
                 .column("RESULTS/S", SurgeSimulator.Result::resultsPerSecond)
                 .column("SANDBOXES", SurgeSimulator.Result::sandboxes)
