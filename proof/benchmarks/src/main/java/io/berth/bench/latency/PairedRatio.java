@@ -36,9 +36,18 @@ public record PairedRatio(double median, double low, double high) {
         return new PairedRatio(median(ratios), ratios[rank - 1], ratios[ratios.length - rank]);
     }
 
+    public static PairedRatio of(final double[] rounds) {
+        return of(DoubleStream.of(rounds));
+    }
+
     /** Formats the median with its confidence interval. */
     public String text() {
         return String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", median, low, high);
+    }
+
+    /** Returns a row that only reports this figure, without a bound. */
+    public Target unbounded(final String name) {
+        return new Target(name, "-", text(), true);
     }
 
     /** Returns a target that is met if the median is at most {@code bound}. */

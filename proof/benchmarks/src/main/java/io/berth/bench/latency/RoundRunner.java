@@ -1,7 +1,6 @@
 package io.berth.bench.latency;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,7 @@ public record RoundRunner(int warmUps, int rounds, Consumer<String> progress) {
         }
 
         public PairedRatio median(final S subject, final ToDoubleFunction<T> figure) {
-            return PairedRatio.of(Arrays.stream(figures(subject, figure)));
+            return PairedRatio.of(figures(subject, figure));
         }
 
         public PairedRatio ratio(final S of, final S to, final ToDoubleFunction<T> figure) {
@@ -58,5 +57,15 @@ public record RoundRunner(int warmUps, int rounds, Consumer<String> progress) {
             }
         }
         return new Results<>(turns);
+    }
+
+    /** Like {@link #run}, for turns that measure one number. Keeps the order of the subjects. */
+    public <S, X extends Exception> Map<S, double[]> figures(
+            final String what, final List<S> subjects, final Measurement<S, Double, X> measurement)
+            throws X {
+        final Results<S, Double> results = run(what, subjects, measurement);
+        final Map<S, double[]> figures = new LinkedHashMap<>();
+        subjects.forEach(one -> figures.put(one, results.figures(one, Double::doubleValue)));
+        return figures;
     }
 }

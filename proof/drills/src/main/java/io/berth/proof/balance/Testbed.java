@@ -5,7 +5,6 @@ import io.berth.catalog.Change;
 import io.berth.client.CellStatus;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.front.HttpCaller;
@@ -38,9 +37,7 @@ final class Testbed extends Harness {
 
     /** Creates the directory for the files of the peers and of wrk. */
     void prepare() throws IOException {
-        final Path directory = Files.createTempDirectory("berth-bench-");
-        own(() -> FileTrees.delete(directory));
-        scratch = directory;
+        scratch = newScratchDirectory();
     }
 
     void start(final Part.Layout layout) throws IOException {
@@ -145,11 +142,7 @@ final class Testbed extends Harness {
                                                 source),
                                         DeployOptions.NONE));
         return cluster().frontEnds().processes().stream()
-                .map(
-                        frontEnd ->
-                                URI.create(
-                                        "http://%s/2015-03-31/functions/%s/invocations"
-                                                .formatted(frontEnd.httpAddress(), name)))
+                .map(frontEnd -> HttpCaller.invocations("http://" + frontEnd.httpAddress(), name))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 package io.berth.proof.cold;
 
-import io.berth.bench.latency.RoundRunner.Results;
+import io.berth.bench.latency.RoundRunner.Measurement;
 import io.berth.errors.Failure;
 import io.berth.proof.harness.Harness;
 import java.io.IOException;
@@ -45,11 +45,6 @@ public final class ColdBench extends Harness {
      * @param settle the time that a new worker or function gets for its background work.
      */
     public record Settings(Path baseline, int starts, int rounds, Duration settle) {}
-
-    /** Measures something once on one build, in milliseconds. */
-    private interface Turn {
-        double run(Build build) throws IOException;
-    }
 
     public ColdBench(final Settings settings, final Consumer<String> steps) {
         super(steps);
@@ -191,13 +186,11 @@ public final class ColdBench extends Harness {
         }
     }
 
-    /** Returns the figures by build and round. The builds alternate in going first. */
-    private double[][] inTurns(final String what, final int rounds, final Turn turn)
+    /** Returns milliseconds by build and round. The builds alternate in going first. */
+    private double[][] inTurns(
+            final String what, final int rounds, final Measurement<Build, Double, IOException> turn)
             throws IOException {
-        final Results<Build, Double> ms = rounds(0, rounds).run(what, builds, turn::run);
-        return builds.stream()
-                .map(build -> ms.figures(build, Double::doubleValue))
-                .toArray(double[][]::new);
+        return rounds(0, rounds).figures(what, builds, turn).values().toArray(double[][]::new);
     }
 
     private void report(final String what, final double[][] ms) {

@@ -1,7 +1,6 @@
 package io.berth.proof.cold;
 
 import io.berth.bench.latency.PairedRatio;
-import java.util.Arrays;
 
 /**
  * A measurement in milliseconds, with what it is compared to. Each figure is a median with its
@@ -13,7 +12,7 @@ import java.util.Arrays;
 public record ColdRow(
         String name, PairedRatio ms, String against, PairedRatio referenceMs, PairedRatio ratio) {
     static ColdRow alone(final String name, final double[] ms) {
-        return new ColdRow(name, PairedRatio.of(Arrays.stream(ms)), null, null, null);
+        return new ColdRow(name, PairedRatio.of(ms), null, null, null);
     }
 
     /** The arrays have one figure for each round. */
@@ -24,9 +23,9 @@ public record ColdRow(
             final double[] referenceMs) {
         return new ColdRow(
                 name,
-                PairedRatio.of(Arrays.stream(ms)),
+                PairedRatio.of(ms),
                 against,
-                PairedRatio.of(Arrays.stream(referenceMs)),
+                PairedRatio.of(referenceMs),
                 PairedRatio.of(ms, referenceMs));
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
-import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FunctionRuntime;
 import io.berth.concurrent.BackgroundThread;
@@ -20,7 +19,6 @@ import io.berth.proof.process.ProcessFunctions;
 import io.berth.proof.watch.ProcFiles;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -181,28 +179,28 @@ public final class EventBench extends Harness {
         if (settings.kafka != null) {
             loads.put("by Kafka with acks=all", BrokerPeers.kafka(this, settings.kafka, payload));
         }
-        final Map<String, double[]> rates = new LinkedHashMap<>();
         loads.forEach(
                 (name, load) -> {
                     step("warming up: %s", name);
                     Senders.perSecond(settings.warmUp, load);
                 });
-        final Results<String, Double> turns =
+        final Map<String, double[]> rates =
                 rounds(0, settings.rounds)
-                        .run(
+                        .figures(
                                 "events a second",
                                 List.copyOf(loads.keySet()),
                                 name -> Senders.perSecond(TURN, loads.get(name)));
-        loads.keySet().forEach(name -> rates.put(name, turns.figures(name, Double::doubleValue)));
         final Map<String, Integer> least = Map.of(OVER_HTTP, 3_000, run, 1_500);
         rates.forEach(
                 (name, all) ->
                         targets.add(
                                 least.containsKey(name)
-                                        ? of(all).atLeast(
+                                        ? PairedRatio.of(all)
+                                                .atLeast(
                                                         least.get(name),
                                                         "events/s accepted " + name)
-                                        : figure("events/s accepted " + name, all)));
+                                        : PairedRatio.of(all)
+                                                .unbounded("events/s accepted " + name)));
     }
 
     private void measureLatency() {
@@ -224,7 +222,7 @@ public final class EventBench extends Harness {
                             () -> percentileUs(50, SAMPLES, () -> timeNs(() -> submit().join())));
         }
         final double[] echo = us[0];
-        targets.add(figure("us of a synced echo, p50", echo));
+        targets.add(PairedRatio.of(echo).unbounded("us of a synced echo, p50"));
         targets.add(PairedRatio.of(us[1], echo).atMost(3, "one event " + OVER_HTTP + " to that"));
         targets.add(PairedRatio.of(us[2], echo).atMost(3, "one event " + BY_CLIENT + " to that"));
     }
@@ -268,7 +266,7 @@ public final class EventBench extends Harness {
                     };
             us = inRounds("synchronous calls beside events", p99, beside);
         }
-        targets.add(figure("us of a synchronous call, p99", us[0]));
+        targets.add(PairedRatio.of(us[0]).unbounded("us of a synchronous call, p99"));
         targets.add(
                 PairedRatio.of(us[1], us[0])
                         .atMost(2, "the same beside " + BACKGROUND_RATE + " events/s, to that"));
@@ -299,7 +297,7 @@ public final class EventBench extends Harness {
         final List<String> names =
                 List.of("events/s accepted", "MiB of the leader", "ms of a fail-over");
         for (int i = 0; i < names.size(); i++) {
-            targets.add(figure(names.get(i) + ", empty", empty[i]));
+            targets.add(PairedRatio.of(empty[i]).unbounded(names.get(i) + ", empty"));
             final PairedRatio ratio = PairedRatio.of(full[i], empty[i]);
             final String name = "the same with " + settings.backlog + " waiting, to that";
             targets.add(i == 0 ? ratio.atLeast(1 / 1.5, name) : ratio.atMost(1.5, name));
@@ -343,11 +341,9 @@ public final class EventBench extends Harness {
 
     /** Lets the measurements take turns, and returns their figures by measurement and round. */
     private double[][] inRounds(final String what, final DoubleSupplier... measurements) {
-        final Results<DoubleSupplier, Double> turns =
-                rounds(0, settings.rounds)
-                        .run(what, List.of(measurements), DoubleSupplier::getAsDouble);
-        return Arrays.stream(measurements)
-                .map(one -> turns.figures(one, Double::doubleValue))
+        return rounds(0, settings.rounds)
+                .figures(what, List.of(measurements), DoubleSupplier::getAsDouble)
+                .values()
                 .toArray(double[][]::new);
     }
 
@@ -361,13 +357,5 @@ public final class EventBench extends Harness {
             final int percent, final int count, final LongSupplier sampleNs) {
         return LongStream.generate(sampleNs).limit(count).sorted().toArray()[count * percent / 100]
                 / 1e3;
-    }
-
-    private static PairedRatio of(final double[] rounds) {
-        return PairedRatio.of(Arrays.stream(rounds));
-    }
-
-    private static Target figure(final String name, final double[] rounds) {
-        return new Target(name, "-", of(rounds).text(), true);
     }
 }

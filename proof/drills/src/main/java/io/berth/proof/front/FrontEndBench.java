@@ -7,12 +7,10 @@ import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.local.LocalClusterContext;
-import io.berth.proof.harness.Harness;
 import io.berth.proof.process.ProcessFunctions;
 import io.berth.proof.watch.ProcFiles;
 import io.berth.transport.FreePorts;
@@ -31,20 +29,16 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /** Measures a front end and its baselines in alternating turns. */
-public final class FrontEndBench extends Harness {
-    private static final String TENANT = "default";
+public final class FrontEndBench extends HttpBench {
     private static final String SYNTHETIC = "Berth, synthetic function";
     private static final String NODE = "Berth, Node function";
     private static final String SHARED = "Berth, Node function, 64 per sandbox";
     private static final String BARE = "bare Netty";
     private static final String OFFLINE = "serverless-offline";
-    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
     private static final int CALLS_A_TURN = 1_000;
     private static final int OPEN_CONNECTIONS = 2_000;
     private static final long MIB = 1 << 20;
 
-    private final int rounds;
-    private final int warmUpS;
     private final Path serverless;
     private final Map<String, URI> subjects = new LinkedHashMap<>();
     private final List<Target> targets = new ArrayList<>();
@@ -55,24 +49,19 @@ public final class FrontEndBench extends Harness {
             final int warmUpS,
             final Path serverless,
             final Consumer<String> steps) {
-        super(steps);
+        super(rounds, warmUpS, steps);
         if (serverless != null && !Files.exists(serverless.resolve(ServerlessOffline.PROGRAM))) {
             throw new UserError(
                     "--serverless: run 'npm install serverless@3 serverless-offline@13' in "
                             + serverless
                             + " first");
         }
-        this.rounds = rounds;
-        this.warmUpS = warmUpS;
         this.serverless = serverless;
     }
 
     public List<Target> run() throws IOException {
-        final Path scratch = Files.createTempDirectory("berth-bench-");
-        own(() -> FileTrees.delete(scratch));
-        final LocalClusterContext context = newCluster().records(false).workers(1).frontEnds(1);
-        // Enable the C2 compiler, as in production. HTTP costs far more without it.
-        start(context.workerJvmOption(BOTH_COMPILERS).frontEndJvmOption(BOTH_COMPILERS));
+        final Path scratch = newScratchDirectory();
+        final LocalClusterContext context = startWithFrontEnds(1);
         createFunction(provisioned(TENANT, "synthetic", Wrk.CONNECTIONS));
         subjects.put(SYNTHETIC, HttpCaller.invocations(cluster().frontEnds().url(0), "synthetic"));
         final int port = new FreePorts().next();
@@ -163,10 +152,8 @@ public final class FrontEndBench extends Harness {
             direct = us.figures(byClient, Double::doubleValue);
             Arrays.setAll(more, round -> us.of(overHttp).get(round) - direct[round]);
         }
-        figure(
-                "us of a call by the Aeron client, p50",
-                PairedRatio.of(Arrays.stream(direct)).text());
-        targets.add(PairedRatio.of(Arrays.stream(more)).atMost(400, "us more over HTTP, p50"));
+        figure("us of a call by the Aeron client, p50", PairedRatio.of(direct).text());
+        targets.add(PairedRatio.of(more).atMost(400, "us more over HTTP, p50"));
     }
 
     private static double medianUs(final Runnable call) {
@@ -203,19 +190,13 @@ public final class FrontEndBench extends Harness {
     }
 
     private void measureRates(final Wrk wrk) throws IOException {
-        final Map<String, double[]> rates = new LinkedHashMap<>();
-        final Results<String, Double> turns =
+        final Map<String, double[]> rates =
                 rounds(0, rounds)
-                        .run(
+                        .figures(
                                 "64 connections",
                                 List.copyOf(subjects.keySet()),
                                 subject -> rate(wrk, subject));
-        subjects.keySet()
-                .forEach(
-                        subject -> rates.put(subject, turns.figures(subject, Double::doubleValue)));
-        rates.forEach(
-                (subject, all) ->
-                        figure("calls/s: " + subject, PairedRatio.of(Arrays.stream(all)).text()));
+        rates.forEach((subject, all) -> figure("calls/s: " + subject, PairedRatio.of(all).text()));
         figure(SYNTHETIC + " to " + BARE, ratio(rates.get(SYNTHETIC), rates.get(BARE)).text());
         if (serverless != null) {
             for (final String own : List.of(SYNTHETIC, SHARED, NODE)) {

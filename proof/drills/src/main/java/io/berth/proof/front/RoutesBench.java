@@ -6,10 +6,8 @@ import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
 import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.FunctionSettings;
-import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.errors.Failure;
-import io.berth.proof.harness.Harness;
 import io.berth.proof.process.ProcessFunctions;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
@@ -21,7 +19,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,10 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Calls one Node function through Invoke and through a site with 1,000 routes, in turns. */
-public final class RoutesBench extends Harness {
-    private static final String TENANT = "default";
+public final class RoutesBench extends HttpBench {
     private static final String FUNCTION = "items";
-    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
 
     private static final String PATH = "/group7/things42/123";
     private static final int ROUTES = 1_000;
@@ -48,15 +43,10 @@ exports.handler = async (event) => ({
 });
 """;
 
-    private final int rounds;
-    private final int warmUpS;
-
     private record Subject(String name, Wrk wrk, URI url) {}
 
     public RoutesBench(final int rounds, final int warmUpS, final Consumer<String> steps) {
-        super(steps);
-        this.rounds = rounds;
-        this.warmUpS = warmUpS;
+        super(rounds, warmUpS, steps);
     }
 
     public List<Target> run() throws IOException {
@@ -88,16 +78,8 @@ exports.handler = async (event) => ({
     }
 
     private List<Subject> setUp() throws IOException {
-        final Path scratch = Files.createTempDirectory("berth-bench-");
-        own(() -> FileTrees.delete(scratch));
-        // Enable the C2 compiler, as in production. HTTP costs far more without it.
-        start(
-                newCluster()
-                        .records(false)
-                        .workers(1)
-                        .frontEnds(1)
-                        .workerJvmOption(BOTH_COMPILERS)
-                        .frontEndJvmOption(BOTH_COMPILERS));
+        final Path scratch = newScratchDirectory();
+        startWithFrontEnds(1);
         createFunction(
                 ProcessFunctions.script(
                         cluster(),
@@ -198,11 +180,8 @@ exports.handler = async (event) => ({
             final Function<Subject, double[]> figures) {
         for (final Subject subject : subjects) {
             targets.add(
-                    new Target(
-                            what + ", us: " + subject.name,
-                            "-",
-                            PairedRatio.of(Arrays.stream(figures.apply(subject))).text(),
-                            true));
+                    PairedRatio.of(figures.apply(subject))
+                            .unbounded(what + ", us: " + subject.name));
         }
         for (int i = 2; i < subjects.size(); i += 2) {
             final Subject route = subjects.get(i);

@@ -5,15 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.bench.Target;
 import io.berth.bench.latency.PairedRatio;
-import io.berth.bench.latency.RoundRunner.Results;
-import io.berth.code.FileTrees;
 import io.berth.front.trace.TraceSettings;
-import io.berth.ops.local.LocalClusterContext;
-import io.berth.proof.harness.Harness;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -23,9 +18,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /** Measures a front end without tracing and one that samples 1 % of its calls, in turns. */
-public final class TracingBench extends Harness {
+public final class TracingBench extends HttpBench {
     private static final String HOST = "127.0.0.1";
-    private static final String BOTH_COMPILERS = "-XX:TieredStopAtLevel=4";
 
     /** An attribute that only one span of each call has. */
     private static final String ONCE_A_CALL = "berth.trigger";
@@ -36,22 +30,15 @@ public final class TracingBench extends Harness {
     /** Several export periods, so that little of the export's cost falls into the other's turn. */
     private static final int TURN_S = 3;
 
-    private final int rounds;
-    private final int warmUpS;
     private final LongAdder exportedCalls = new LongAdder();
 
     public TracingBench(final int rounds, final int warmUpS, final Consumer<String> steps) {
-        super(steps);
-        this.rounds = rounds;
-        this.warmUpS = warmUpS;
+        super(rounds, warmUpS, steps);
     }
 
     public List<Target> run() throws IOException {
-        final Path scratch = Files.createTempDirectory("berth-bench-");
-        own(() -> FileTrees.delete(scratch));
-        final LocalClusterContext context = newCluster().records(false).workers(1).frontEnds(2);
-        // Enable the C2 compiler, as in production. HTTP costs far more without it.
-        start(context.workerJvmOption(BOTH_COMPILERS).frontEndJvmOption(BOTH_COMPILERS));
+        final Path scratch = newScratchDirectory();
+        startWithFrontEnds(2);
         final Wrk wrk = own(new Wrk(scratch, HttpCaller.PAYLOAD));
         cluster()
                 .frontEnds()
@@ -67,19 +54,19 @@ public final class TracingBench extends Harness {
         step("warming up");
         wrk.callsPerSecond(plain, warmUpS);
         double tracedCalls = wrk.callsPerSecond(traced, warmUpS) * warmUpS;
-        final Results<URI, Double> rates =
+        final Map<URI, double[]> rates =
                 rounds(0, rounds)
-                        .run(
+                        .figures(
                                 "tracing",
                                 List.of(plain, traced),
                                 url -> wrk.callsPerSecond(url, TURN_S));
-        final double[] off = rates.figures(plain, Double::doubleValue);
-        final double[] on = rates.figures(traced, Double::doubleValue);
+        final double[] off = rates.get(plain);
+        final double[] on = rates.get(traced);
         tracedCalls += Arrays.stream(on).sum() * TURN_S;
         final double share = exportedCalls.sum() / tracedCalls;
         return List.of(
-                figure("calls/s without tracing", off),
-                figure("calls/s at 1 % sampling", on),
+                PairedRatio.of(off).unbounded("calls/s without tracing"),
+                PairedRatio.of(on).unbounded("calls/s at 1 % sampling"),
                 new Target(
                         "calls that reached the collector",
                         "about 1 %",
@@ -112,11 +99,7 @@ public final class TracingBench extends Harness {
 
     /** Each front end gets a function of its own, so that no turn begins by recalling bookings. */
     private URI functionOf(final int frontEnd, final String name) {
-        createFunction(provisioned("default", name, Wrk.CONNECTIONS));
+        createFunction(provisioned(TENANT, name, Wrk.CONNECTIONS));
         return HttpCaller.invocations(cluster().frontEnds().url(frontEnd), name);
-    }
-
-    private static Target figure(final String name, final double[] rates) {
-        return new Target(name, "-", PairedRatio.of(Arrays.stream(rates)).text(), true);
     }
 }

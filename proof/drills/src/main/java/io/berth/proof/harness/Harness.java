@@ -4,6 +4,7 @@ import io.berth.bench.latency.RoundRunner;
 import io.berth.client.CellStatus;
 import io.berth.client.FunctionSettings;
 import io.berth.client.WorkerInfo;
+import io.berth.code.FileTrees;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.history.CheckerSettings;
@@ -22,6 +23,7 @@ import io.berth.proof.load.ClientLoadTarget;
 import io.berth.worker.history.ProcessKey;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -137,6 +139,13 @@ public class Harness implements AutoCloseable {
         }
         CloseHelper.quietClose(part);
         throw new Failure("stopped");
+    }
+
+    /** Creates a temporary directory that is deleted when this harness closes. */
+    protected final Path newScratchDirectory() throws IOException {
+        final Path scratch = Files.createTempDirectory("berth-bench-");
+        own(() -> FileTrees.delete(scratch));
+        return scratch;
     }
 
     /** Starts a supervisor that restarts nodes and workers when they exit. */

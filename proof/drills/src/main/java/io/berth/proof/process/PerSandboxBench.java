@@ -1,7 +1,6 @@
 package io.berth.proof.process;
 
 import io.berth.bench.latency.PairedRatio;
-import io.berth.bench.latency.RoundRunner.Results;
 import io.berth.client.AdminClient;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionInfo;
@@ -17,8 +16,8 @@ import io.berth.proof.watch.ProcFiles;
 import io.berth.worker.runtime.HostPrograms;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -97,13 +96,11 @@ public final class PerSandboxBench extends Harness {
         add(function("synthetic"), SLOTS);
         addScript("node", FunctionRuntime.NODE, "app.js", NODE);
         addScript("python3", FunctionRuntime.PYTHON, "app.py", PYTHON);
-        final Results<Subject, Double> ms =
+        final Map<Subject, double[]> ms =
                 rounds(WARM_UP_ROUNDS, rounds)
-                        .run("bursts", subjects, subject -> burstMs(subject.name, WAIT));
-        final double[] floorMs = ms.figures(subjects.get(0), Double::doubleValue);
-        return subjects.stream()
-                .map(subject -> row(subject, ms.figures(subject, Double::doubleValue), floorMs))
-                .toList();
+                        .figures("bursts", subjects, subject -> burstMs(subject.name, WAIT));
+        final double[] floorMs = ms.get(subjects.get(0));
+        return subjects.stream().map(subject -> row(subject, ms.get(subject), floorMs)).toList();
     }
 
     private static FunctionSettings function(final String name) {
@@ -175,7 +172,7 @@ public final class PerSandboxBench extends Harness {
                 subject.name,
                 sandboxes,
                 subject.perSandbox,
-                PairedRatio.of(Arrays.stream(ms)).median(),
+                PairedRatio.of(ms).median(),
                 PairedRatio.of(ms, floorMs),
                 (long) sandboxes * MEMORY_MB,
                 subject.privateMb);
