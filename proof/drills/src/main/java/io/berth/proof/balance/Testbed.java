@@ -133,13 +133,7 @@ final class Testbed extends Harness {
                         read ->
                                 new Change.Deploy(
                                         ProcessFunctions.script(
-                                                cluster(),
-                                                settings,
-                                                runtime,
-                                                runtime == FunctionRuntime.NODE
-                                                        ? "app.js"
-                                                        : "app.py",
-                                                source),
+                                                cluster(), settings, runtime, source),
                                         DeployOptions.NONE));
         return cluster().frontEnds().processes().stream()
                 .map(frontEnd -> HttpCaller.invocations("http://" + frontEnd.httpAddress(), name))

@@ -9,7 +9,7 @@ import io.berth.proof.harness.Harness;
 import io.berth.proof.latency.EmptyHandler;
 import io.berth.proof.load.CallLog;
 import io.berth.proof.load.LoadCall;
-import io.berth.schemas.protocol.SandboxKind;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,17 +65,12 @@ public final class SharingBench extends Harness {
     }
 
     private void createFunctions() {
-        final String code =
-                FunctionJar.write(cluster().directory().resolve("empty.jar"), EmptyHandler.class);
+        final Path jar = cluster().directory().resolve("empty.jar");
         setTenant(TENANT, 10_000);
         createFunction(
                 provisioned(TENANT, FUNCTIONS.get(SHARED), SLOTS)
-                        .with(
-                                s -> {
-                                    s.kind = SandboxKind.HANDLER;
-                                    s.code = code;
-                                    s.reservedConcurrency = SLOTS;
-                                }));
+                        .with(FunctionJar.asCode(jar, EmptyHandler.class))
+                        .with(s -> s.reservedConcurrency = SLOTS));
         createFunction(
                 provisioned(TENANT, FUNCTIONS.get(SINGLE), 1).with(s -> s.reservedConcurrency = 1));
         await("the sandboxes", () -> operator().status().sandboxesIdle() > SLOTS);

@@ -11,7 +11,6 @@ import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.LoadShape;
 import io.berth.proof.harness.SandboxCount;
 import io.berth.schemas.protocol.InvocationState;
-import io.berth.schemas.protocol.SandboxKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -292,11 +291,7 @@ public final class WorkerDrills {
             final DrillContext ctx, final Path jar, final String function) {
         ctx.createFunction(
                 Harness.synthetic(DrillContext.TENANT, function, TIMEOUT, slots(ctx), 100_000)
-                        .with(
-                                s -> {
-                                    s.kind = SandboxKind.HANDLER;
-                                    s.code = FunctionJar.write(jar, DrillHandler.class);
-                                }));
+                        .with(FunctionJar.asCode(jar, DrillHandler.class)));
     }
 
     /**

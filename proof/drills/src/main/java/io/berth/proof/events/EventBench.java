@@ -100,7 +100,6 @@ public final class EventBench extends Harness {
                             cluster(),
                             FunctionSettings.defaults(TENANT, name),
                             FunctionRuntime.PYTHON,
-                            "app.py",
                             "def handler(event, context):\n    return 1\n"));
         }
         store.client().pause(TENANT, STORED, true);

@@ -13,7 +13,6 @@ import io.berth.events.Target;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.FunctionJar;
-import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,21 +56,15 @@ final class EventLoad implements AutoCloseable {
         this.ctx = ctx;
         this.store = store;
         runs = ctx.cluster().directory().resolve("runs");
-        final String code =
-                FunctionJar.write(
+        final Consumer<FunctionSettings.Draft> code =
+                FunctionJar.asCode(
                         ctx.cluster().directory().resolve("recording.jar"), RecordingHandler.class);
         FUNCTIONS.forEach(
                 (name, most) -> {
-                    ctx.operator()
-                            .createFunction(
-                                    FunctionSettings.defaults(TENANT, name)
-                                            .with(
-                                                    settings -> {
-                                                        settings.kind = SandboxKind.HANDLER;
-                                                        settings.code = code;
-                                                        settings.timeoutNs =
-                                                                TimeUnit.SECONDS.toNanos(3);
-                                                    }));
+                    final FunctionSettings function =
+                            FunctionSettings.defaults(TENANT, name)
+                                    .with(s -> s.timeoutNs = TimeUnit.SECONDS.toNanos(3));
+                    ctx.operator().createFunction(function.with(code));
                     store.client()
                             .putConfig(
                                     new InvokeConfig(

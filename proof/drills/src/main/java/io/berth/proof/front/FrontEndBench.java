@@ -96,7 +96,6 @@ public final class FrontEndBench extends HttpBench {
                         cluster(),
                         FunctionSettings.defaults(TENANT, "echo"),
                         FunctionRuntime.NODE,
-                        "app.js",
                         "exports.handler = async (event) => ({ event });\n");
         Files.copy(cluster().directory().resolve("app.js"), scratch.resolve("app.js"));
         createFunction(echo);

@@ -85,7 +85,6 @@ exports.handler = async (event) => ({
                         cluster(),
                         FunctionSettings.defaults(TENANT, FUNCTION),
                         FunctionRuntime.NODE,
-                        "app.js",
                         SOURCE));
         operator()
                 .sites()

@@ -11,7 +11,7 @@ import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
-import io.berth.schemas.protocol.SandboxKind;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,15 +81,12 @@ final class InvokeSubject extends BenchCluster {
     private void createFunction(final AdminSession cell) {
         cell.setTenant(TENANT, CONCURRENCY);
         cell.setPolicy(cell.policy().settings().withProvisionSize(CONCURRENCY));
+        final Path jar = local().directory().resolve("empty.jar");
         cell.createFunction(
                 Harness.provisioned(TENANT, FUNCTION, InvokeDriver.OUTSTANDING)
+                        .with(FunctionJar.asCode(jar, EmptyHandler.class))
                         .with(
                                 s -> {
-                                    s.kind = SandboxKind.HANDLER;
-                                    s.code =
-                                            FunctionJar.write(
-                                                    local().directory().resolve("empty.jar"),
-                                                    EmptyHandler.class);
                                     s.timeoutNs = RUN_LIMIT.toNanos();
                                     s.expectedStartUpNs = START_UP.toNanos();
                                     s.memoryMb = MEMORY_MB;

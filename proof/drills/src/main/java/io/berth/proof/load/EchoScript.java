@@ -10,7 +10,6 @@ import io.berth.schemas.protocol.PlacementKind;
 public enum EchoScript {
     NODE(
             FunctionRuntime.NODE,
-            "app.js",
             """
             const { setTimeout } = require("node:timers/promises");
 
@@ -26,7 +25,6 @@ public enum EchoScript {
             """),
     PYTHON(
             FunctionRuntime.PYTHON,
-            "app.py",
             """
             import time
 
@@ -41,21 +39,15 @@ public enum EchoScript {
             """);
 
     private final FunctionRuntime runtime;
-    private final String file;
     private final String source;
 
-    EchoScript(final FunctionRuntime runtime, final String file, final String source) {
+    EchoScript(final FunctionRuntime runtime, final String source) {
         this.runtime = runtime;
-        this.file = file;
         this.source = source;
     }
 
     public FunctionRuntime runtime() {
         return runtime;
-    }
-
-    public String file() {
-        return file;
     }
 
     public String source() {

@@ -94,8 +94,8 @@ public final class PerSandboxBench extends Harness {
                                                                 ClientSettings.MAX_SLOTS, calls))));
         add(function("floor"), 1);
         add(function("synthetic"), SLOTS);
-        addScript("node", FunctionRuntime.NODE, "app.js", NODE);
-        addScript("python3", FunctionRuntime.PYTHON, "app.py", PYTHON);
+        addScript("node", FunctionRuntime.NODE, NODE);
+        addScript("python3", FunctionRuntime.PYTHON, PYTHON);
         final Map<Subject, double[]> ms =
                 rounds(WARM_UP_ROUNDS, rounds)
                         .figures("bursts", subjects, subject -> burstMs(subject.name, WAIT));
@@ -108,14 +108,9 @@ public final class PerSandboxBench extends Harness {
     }
 
     private void addScript(
-            final String program,
-            final FunctionRuntime runtime,
-            final String file,
-            final String source) {
+            final String program, final FunctionRuntime runtime, final String source) {
         if (!HostPrograms.onPath(program).isEmpty()) {
-            add(
-                    ProcessFunctions.script(cluster(), function(program), runtime, file, source),
-                    SLOTS);
+            add(ProcessFunctions.script(cluster(), function(program), runtime, source), SLOTS);
         }
     }
 

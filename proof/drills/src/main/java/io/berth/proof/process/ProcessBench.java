@@ -13,7 +13,6 @@ import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.latency.EmptyHandler;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.worker.runtime.HostPrograms;
 import io.berth.worker.runtime.Interpreter;
 import java.io.IOException;
@@ -61,7 +60,6 @@ public final class ProcessBench extends Harness {
                         cluster(),
                         function("python"),
                         FunctionRuntime.PYTHON,
-                        "app.py",
                         "def handler(event, context):\n    return event\n");
         final List<FunctionSettings> functions =
                 new ArrayList<>(
@@ -76,7 +74,6 @@ public final class ProcessBench extends Harness {
                             cluster(),
                             function("node"),
                             FunctionRuntime.NODE,
-                            "app.js",
                             "exports.handler = async (event) => event;"));
         }
         functions.forEach(this::createFunction);
@@ -100,15 +97,8 @@ public final class ProcessBench extends Harness {
     }
 
     private FunctionSettings inWorker() {
-        return function(IN_WORKER)
-                .with(
-                        s -> {
-                            s.kind = SandboxKind.HANDLER;
-                            s.code =
-                                    FunctionJar.write(
-                                            cluster().directory().resolve("empty.jar"),
-                                            EmptyHandler.class);
-                        });
+        final Path jar = cluster().directory().resolve("empty.jar");
+        return function(IN_WORKER).with(FunctionJar.asCode(jar, EmptyHandler.class));
     }
 
     private List<Row> warmCalls(final List<String> names, final int calls) {

@@ -58,6 +58,16 @@ public final class ProcessFunctions {
         }
     }
 
+    /** Stores a Node script as app.js or a Python script as app.py, and returns the settings. */
+    public static FunctionSettings script(
+            final LocalCluster cluster,
+            final FunctionSettings function,
+            final FunctionRuntime runtime,
+            final String source) {
+        final String file = runtime == FunctionRuntime.NODE ? "app.js" : "app.py";
+        return script(cluster, function, runtime, file, source);
+    }
+
     /**
      * Stores a one-file script with the handler {@code app.handler}, and returns the function's
      * settings with that code.

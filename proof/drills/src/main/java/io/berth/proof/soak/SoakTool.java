@@ -270,8 +270,7 @@ public final class SoakTool extends Harness {
         final EchoScript script = settings.script();
         return script == null
                 ? function
-                : ProcessFunctions.script(
-                        cluster(), function, script.runtime(), script.file(), script.source());
+                : ProcessFunctions.script(cluster(), function, script.runtime(), script.source());
     }
 
     private ResourceWatch watch(final LocalCluster cluster) {

@@ -1,15 +1,16 @@
 package io.berth.proof.transfer;
 
 import io.berth.bench.Target;
+import io.berth.client.FunctionSettings;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.PayloadLimits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /** Measures large payloads on one node and one worker, in alternation with their baselines. */
@@ -29,18 +30,13 @@ public final class TransferBench {
                                 .nodes(1)
                                 .workers(1)
                                 .workerJvmOption("-XX:TieredStopAtLevel=4"));
-        final String code =
-                FunctionJar.write(
+        final Consumer<FunctionSettings.Draft> code =
+                FunctionJar.asCode(
                         cluster.worker(0).directory().resolve("counting.jar"),
                         CountingHandler.class);
         for (final String name : List.of(TransferLoad.SMALL, TransferLoad.LARGE)) {
             harness.createFunction(
-                    Harness.provisioned(TransferLoad.TENANT, name, TRANSFERS + 2)
-                            .with(
-                                    s -> {
-                                        s.kind = SandboxKind.HANDLER;
-                                        s.code = code;
-                                    }));
+                    Harness.provisioned(TransferLoad.TENANT, name, TRANSFERS + 2).with(code));
         }
         try (TransferLoad load = new TransferLoad(cluster.ingress())) {
             harness.step("one large call at a time");
