@@ -47,11 +47,7 @@ public record ClusterDescription(
         final List<String> nodeHosts = new ArrayList<>();
         for (int node = 0; node < context.nodes(); node++) {
             nodeHosts.add(context.places().host("node-" + node));
-            final List<Integer> own = new ArrayList<>();
-            for (int i = 0; i < PORTS_PER_NODE; i++) {
-                own.add(ports.next());
-            }
-            nodePorts.add(own);
+            nodePorts.add(Stream.generate(ports::next).limit(PORTS_PER_NODE).toList());
         }
         final List<Integer> workerPorts = new ArrayList<>();
         final List<String> workerHosts = new ArrayList<>();

@@ -80,6 +80,11 @@ public final class LocalProcess {
                 .filter(started -> !started.isAlive() || !started.isElsewhere(directory));
     }
 
+    /** Returns the process that has the pid of {@link #identity()}, if there is one. */
+    public Optional<ProcessHandle> handle() {
+        return identity().flatMap(started -> ProcessHandle.of(started.pid()));
+    }
+
     /** Returns whether the process is alive, even if it is paused by SIGSTOP. */
     public boolean isRunning() {
         return identity().map(ProcessIdentity::isAlive).orElse(false);

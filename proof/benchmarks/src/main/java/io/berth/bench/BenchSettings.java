@@ -3,7 +3,7 @@ package io.berth.bench;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Selects the state machine benchmarks and their duration.
@@ -59,23 +59,16 @@ public record BenchSettings(
 
     /** Parses a list of sizes such as {@code 1000,10k,1m}. */
     public static List<Integer> sizes(final String text) {
-        final List<Integer> sizes = new ArrayList<>();
-        for (final String item : text.split(",", -1)) {
-            sizes.add(size(item.strip()));
-        }
-        return sizes;
+        return items(text).map(BenchSettings::size).toList();
     }
 
     /** Parses a comma-separated list of benchmark names; null selects all. */
     public static List<String> benchmarks(final String text) {
-        if (text == null) {
-            return names();
-        }
-        final Set<String> names = new LinkedHashSet<>();
-        for (final String item : text.split(",", -1)) {
-            names.add(item.strip());
-        }
-        return List.copyOf(names);
+        return text == null ? names() : items(text).distinct().toList();
+    }
+
+    private static Stream<String> items(final String text) {
+        return Stream.of(text.split(",", -1)).map(String::strip);
     }
 
     /** Returns the names of all benchmarks. */

@@ -3,7 +3,6 @@ package io.berth.bench.latency;
 import io.berth.concurrent.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +20,6 @@ final class LoaderProcess implements AutoCloseable {
     private static final List<String> OPTIONS = List.of("-Xms64m", "-Xmx256m");
     private static final long READY_S = 90;
     private static final long BEYOND_S = 60;
-    private static final long END_S = 10;
 
     private final String name;
     private final Process process;
@@ -31,9 +29,7 @@ final class LoaderProcess implements AutoCloseable {
     private LoaderProcess(final String name, final Process process) {
         this.name = name;
         this.process = process;
-        answers =
-                new BufferedReader(
-                        new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        answers = process.inputReader(StandardCharsets.UTF_8);
         commands = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
     }
 
@@ -145,13 +141,6 @@ final class LoaderProcess implements AutoCloseable {
         } catch (final IOException ignored) {
             // The process has already exited.
         }
-        try {
-            if (!process.waitFor(END_S, TimeUnit.SECONDS)) {
-                process.destroyForcibly().waitFor(END_S, TimeUnit.SECONDS);
-            }
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            process.destroyForcibly();
-        }
+        SubjectProcess.awaitExit(process);
     }
 }

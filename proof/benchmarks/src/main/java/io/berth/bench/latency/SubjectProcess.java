@@ -143,6 +143,11 @@ public final class SubjectProcess implements AutoCloseable {
         // Send SIGTERM before SIGCONT, so that a paused process handles it as soon as it resumes.
         process.destroy();
         Signals.send("CONT", List.of(process.toHandle()));
+        awaitExit(process);
+    }
+
+    /** Waits for a process that was asked to exit, and kills it if it takes too long. */
+    static void awaitExit(final Process process) {
         try {
             if (!process.waitFor(GRACE_S, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor(GRACE_S, TimeUnit.SECONDS);

@@ -10,22 +10,21 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.errors.Failure;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Calls one function at a steady rate through the low-level client. This class allocates nothing,
  * so all allocation on the calling thread is the client's. Bookings are off, so that every call
  * reaches the nodes.
  */
-final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
+final class SteadyCalls implements AutoCloseable, CallListener {
     private static final long PAUSE_NS = 50_000;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[Long.BYTES]);
+    private final PayloadSource payload;
     private final InvokeRequest request = new InvokeRequest();
     private final InvokeClient client;
     private int function;
@@ -33,7 +32,8 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
     private long completed;
 
     SteadyCalls(final String ingress, final Duration connectLimit, final long runNs) {
-        payload.putLong(0, runNs, ByteOrder.LITTLE_ENDIAN);
+        final ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        payload = PayloadSource.of(bytes.putLong(runNs).array());
         client =
                 InvokeClient.connect(
                         new InvokeClientContext()
@@ -72,7 +72,7 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
     private void call() {
         sent++;
         request.reset().functionHandle(function).deadlineNs(DEADLINE.toNanos());
-        client.invoke(request, this);
+        client.invoke(request, payload);
     }
 
     /** Waits until all open calls have finished. */
@@ -110,21 +110,6 @@ final class SteadyCalls implements AutoCloseable, CallListener, PayloadSource {
         if (outcome.end() == ClientEnd.RAN) {
             completed++;
         }
-    }
-
-    @Override
-    public DirectBuffer payloadBuffer() {
-        return payload;
-    }
-
-    @Override
-    public int payloadOffset() {
-        return 0;
-    }
-
-    @Override
-    public int payloadLength() {
-        return Long.BYTES;
     }
 
     @Override

@@ -150,9 +150,7 @@ public final class CostBench implements AutoCloseable {
         final ThreadTimes times = new ThreadTimes();
         for (final LocalProcess process : cluster.processes().toList()) {
             final ProcessHandle handle =
-                    process.identity()
-                            .flatMap(identity -> ProcessHandle.of(identity.pid()))
-                            .orElseThrow(() -> new Failure(process.name() + " has exited"));
+                    process.handle().orElseThrow(() -> new Failure(process.name() + " has exited"));
             times.add(process.name().substring(0, process.name().lastIndexOf('-')), handle);
             handle.descendants().forEach(child -> times.add("sandboxes", child));
         }

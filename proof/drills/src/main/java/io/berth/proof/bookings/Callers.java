@@ -12,7 +12,7 @@ final class Callers implements AutoCloseable {
     private static final long JOIN_MS = 10_000;
 
     private final ClientLoadTarget target;
-    private final Thread thread = new Thread(this::run, "berth-callers");
+    private final Thread thread = BackgroundThread.daemon("berth-callers", this::run);
     private volatile Order order = new Order(0, 0, 0, 0);
     private volatile Consumer<LoadCall> listener = call -> {};
     private volatile int sent;
@@ -26,7 +26,6 @@ final class Callers implements AutoCloseable {
     Callers(final ClientLoadTarget target) {
         this.target = target;
         target.listener(this::onEnded);
-        thread.setDaemon(true);
         thread.start();
     }
 

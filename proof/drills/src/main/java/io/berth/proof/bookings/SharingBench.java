@@ -177,8 +177,7 @@ public final class SharingBench extends Harness {
         return cluster().nodes().stream()
                 .map(
                         node ->
-                                node.identity()
-                                        .flatMap(identity -> ProcessHandle.of(identity.pid()))
+                                node.handle()
                                         .flatMap(process -> process.info().totalCpuDuration())
                                         .orElseThrow(
                                                 () ->

@@ -14,7 +14,6 @@ import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.SyntheticFleet;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.transport.DriverDirectory;
-import java.net.URI;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -154,9 +153,7 @@ public final class FleetDrill {
         private final HttpCaller caller;
 
         HttpLoad(final String url) {
-            caller =
-                    new HttpCaller(
-                            URI.create(url + "/2015-03-31/functions/" + FUNCTION + "/invocations"));
+            caller = new HttpCaller(HttpCaller.invocations(url, FUNCTION));
             thread.scheduleWithFixedDelay(this::call, 0, PAUSE_MS, TimeUnit.MILLISECONDS);
         }
 

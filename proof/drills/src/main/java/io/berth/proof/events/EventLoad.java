@@ -10,6 +10,7 @@ import io.berth.events.Page;
 import io.berth.events.RetryPolicy;
 import io.berth.events.StoreLimits;
 import io.berth.events.Target;
+import io.berth.ops.local.LocalFrontEnds;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.DrillContext;
 import io.berth.proof.harness.FunctionJar;
@@ -90,6 +91,13 @@ final class EventLoad implements AutoCloseable {
         callers.forEach(Thread::start);
     }
 
+    /** Consecutive numbers select the front ends in turn. */
+    private HttpCaller newCaller(final int number, final String function) {
+        final LocalFrontEnds frontEnds = ctx.cluster().frontEnds();
+        final String url = frontEnds.url(number % frontEnds.processes().size());
+        return new HttpCaller(HttpCaller.invocations(url, function));
+    }
+
     private void send() {
         final long periodNs = TimeUnit.SECONDS.toNanos(THREADS) / ctx.settings().ratePerSecond();
         while (!isEnding) {
@@ -98,13 +106,7 @@ final class EventLoad implements AutoCloseable {
             final String name = function + '-' + number;
             final UUID request = UUID.randomUUID();
             for (int attempt = 1; !accepted.containsKey(name) && !ctx.isClosed(); attempt++) {
-                final String url =
-                        ctx.cluster()
-                                .frontEnds()
-                                .url(
-                                        (number + attempt)
-                                                % ctx.cluster().frontEnds().processes().size());
-                try (HttpCaller caller = new HttpCaller(HttpCaller.invocations(url, function))) {
+                try (HttpCaller caller = newCaller(number + attempt, function)) {
                     accepted.put(
                             name,
                             caller.sendEvent(request, attempt, "\"" + name + ' ' + runs + '"'));
@@ -119,11 +121,7 @@ final class EventLoad implements AutoCloseable {
     /** Makes synchronous calls beside the events, often enough that the front ends book a slot. */
     private void call() {
         for (int number = 0; !isEnding && !ctx.isClosed(); number++) {
-            final String url =
-                    ctx.cluster()
-                            .frontEnds()
-                            .url(number % ctx.cluster().frontEnds().processes().size());
-            try (HttpCaller caller = new HttpCaller(HttpCaller.invocations(url, SYNCHRONOUS))) {
+            try (HttpCaller caller = newCaller(number, SYNCHRONOUS)) {
                 caller.call();
             } catch (final Failure ignored) {
                 // These calls only have to be metered if they ran.

@@ -8,7 +8,6 @@ import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
-import io.berth.ops.local.ProcessIdentity;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,9 +98,7 @@ abstract class BenchCluster implements Subject {
     @Override
     public final List<ProcessHandle> servers() {
         return Stream.concat(cluster.nodes().stream(), cluster.workers().stream())
-                .flatMap(process -> process.identity().stream())
-                .map(ProcessIdentity::pid)
-                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .flatMap(process -> process.handle().stream())
                 .toList();
     }
 

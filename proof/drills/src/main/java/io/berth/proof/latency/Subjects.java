@@ -4,7 +4,6 @@ import io.berth.bench.latency.Subject;
 import io.berth.bench.latency.SubjectContext;
 import io.berth.bench.latency.SubjectProvider;
 import io.berth.errors.UserError;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,13 +55,7 @@ public final class Subjects {
                                 .formatted(name, String.join(", ", byName.keySet())));
             }
         }
-        final List<SubjectProvider> chosen = new ArrayList<>();
-        for (final SubjectProvider provider : byName.values()) {
-            if (names.contains(provider.name())) {
-                chosen.add(provider);
-            }
-        }
-        return chosen;
+        return all().stream().filter(provider -> names.contains(provider.name())).toList();
     }
 
     /** A built-in subject. */

@@ -40,8 +40,7 @@ public class BackgroundLoad implements AutoCloseable {
         this.target = target;
         this.deadline = deadline;
         generator = new LoadGenerator(schedule, target);
-        thread = new Thread(() -> run(listener), "berth-load");
-        thread.setDaemon(true);
+        thread = BackgroundThread.daemon("berth-load", () -> run(listener));
         thread.start();
     }
 

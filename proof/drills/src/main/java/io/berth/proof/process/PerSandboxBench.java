@@ -138,11 +138,7 @@ public final class PerSandboxBench extends Harness {
     }
 
     private long privateBytes() {
-        return cluster()
-                .worker(0)
-                .identity()
-                .flatMap(worker -> ProcessHandle.of(worker.pid()))
-                .stream()
+        return cluster().worker(0).handle().stream()
                 .flatMap(ProcessHandle::descendants)
                 .mapToLong(process -> new ProcFiles(process.pid()).status().anonymous())
                 .sum();

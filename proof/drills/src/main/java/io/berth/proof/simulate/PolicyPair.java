@@ -38,36 +38,30 @@ public record PolicyPair(
         return placement == PolicyChoice.PREVIOUS ? LEVEL_WITHOUT_LOAD : FeatureLevel.NEWEST;
     }
 
-    /** Returns the overrides for policies that a real cluster does not have. */
     public boolean hasCluster() {
         return placement != PolicyChoice.LEAST_CONNECTIONS;
     }
 
+    /** Returns the overrides for policies that a real cluster does not have. */
     SimulatedPolicies simulated() {
         return new SimulatedPolicies(placement.comparison(), keepAlive == PolicyChoice.LRU);
     }
 
     /** Parses command-line policy names. Throws {@link IllegalArgumentException} if unknown. */
     public static PolicyPair of(final String policy, final String keepAlive) {
-        final PolicyChoice<PlacementPolicy> placement =
-                PolicyChoice.find(PolicyChoice.PLACEMENTS, policy);
-        if (placement == null) {
+        return new PolicyPair(
+                choice("--policy", PolicyChoice.PLACEMENTS, policy),
+                choice("--keep-alive", PolicyChoice.KEEP_ALIVES, keepAlive));
+    }
+
+    private static <P extends Enum<P>> PolicyChoice<P> choice(
+            final String option, final List<PolicyChoice<P>> all, final String label) {
+        final PolicyChoice<P> choice = PolicyChoice.find(all, label);
+        if (choice == null) {
             throw new IllegalArgumentException(
-                    "--policy '"
-                            + policy
-                            + "' is none of "
-                            + PolicyChoice.labels(PolicyChoice.PLACEMENTS));
+                    option + " '" + label + "' is none of " + PolicyChoice.labels(all));
         }
-        final PolicyChoice<KeepAlivePolicy> kept =
-                PolicyChoice.find(PolicyChoice.KEEP_ALIVES, keepAlive);
-        if (kept == null) {
-            throw new IllegalArgumentException(
-                    "--keep-alive '"
-                            + keepAlive
-                            + "' is none of "
-                            + PolicyChoice.labels(PolicyChoice.KEEP_ALIVES));
-        }
-        return new PolicyPair(placement, kept);
+        return choice;
     }
 
     /**

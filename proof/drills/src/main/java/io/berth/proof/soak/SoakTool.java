@@ -293,8 +293,7 @@ public final class SoakTool extends Harness {
 
     private static List<ProcessHandle> startedByWorkers(final LocalCluster cluster) {
         return cluster.workers().stream()
-                .flatMap(worker -> worker.identity().stream())
-                .flatMap(worker -> ProcessHandle.of(worker.pid()).stream())
+                .flatMap(worker -> worker.handle().stream())
                 .flatMap(ProcessHandle::descendants)
                 .toList();
     }
