@@ -128,7 +128,7 @@ public final class TenantView {
         return Optional.of(new FunctionIds(functions.get(base, FunctionTable.NAME), ids));
     }
 
-    /** Like {@link #overview()}, but lists the named function even if the list is full. */
+    /** Returns the overview, which lists the named function even if the list is full. */
     public TenantOverview overview(final String named) {
         final IntArrayList own =
                 rows(

@@ -35,7 +35,7 @@ public final class FunctionFiles {
         T run() throws IOException;
     }
 
-    FunctionFiles(final CodeClient nodes) {
+    public FunctionFiles(final CodeClient nodes) {
         this.nodes = nodes;
     }
 
