@@ -34,7 +34,7 @@ final class BookingMutants {
                     ofWorker(
                             "FreeUnderRun: says the last word while a run goes on",
                             "48",
-                            "Bookings",
+                            "BookingEnds",
                             "booking.state = Booking.State.OVER; if (!booking.slot.isRunning()) {",
                             "booking.state = Booking.State.OVER; if (booking.lastRun > 0) {",
                             "reports the end of a booking that is still running|still runs token",
@@ -42,7 +42,7 @@ final class BookingMutants {
                     ofWorker(
                             "IdleStays: keeps an idle booking for ever",
                             "48",
-                            "Bookings",
+                            "BookingEnds",
                             "return booking.state != Booking.State.OVER && (nowNs",
                             "return booking.state == Booking.State.OVER && (nowNs",
                             "an idle booking stays",
@@ -123,7 +123,7 @@ final class BookingMutants {
                     ofWorker(
                             "Reopen: reopens a booking that has refused a run",
                             "47, 49",
-                            "Bookings",
+                            "BookingEnds",
                             "if (booking.state == Booking.State.RECALLED) {",
                             "if (booking.token == token) {",
                             "after it refused",

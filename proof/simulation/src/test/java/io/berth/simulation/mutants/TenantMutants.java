@@ -83,7 +83,7 @@ final class TenantMutants {
                     ofHeart(
                             "counts stopping sandboxes out of the memory quota",
                             "61",
-                            "TenantQuotas",
+                            "MemoryQuotas",
                             "final long allowed = Math.max(0, leftMb / memoryMb(function));",
                             "final long allowed = Math.max(0, leftAfterStopsMb(function) / memoryMb(function));",
                             "above its quota",
@@ -91,7 +91,7 @@ final class TenantMutants {
                     ofHeart(
                             "lets idle sandboxes fill the memory quota",
                             "61",
-                            "TenantQuotas",
+                            "MemoryQuotas",
                             "if (reachable > allowed) {",
                             "if (reachable < 0) {",
                             "idle sandboxes keep a call",

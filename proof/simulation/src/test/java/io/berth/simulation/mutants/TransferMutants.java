@@ -30,7 +30,7 @@ final class TransferMutants {
                     ofWorker(
                             "transfer: ends a recalled booking while its payload moves",
                             "42",
-                            "Bookings",
+                            "BookingEnds",
                             "if (slot.isReceiving(token) &&",
                             "if (token == 0 &&",
                             "loses its booking",

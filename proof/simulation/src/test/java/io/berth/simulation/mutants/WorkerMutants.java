@@ -32,7 +32,7 @@ final class WorkerMutants {
                     ofWorker(
                             "runs what it has revoked",
                             "20",
-                            "Bookings",
+                            "BookingEnds",
                             "slot.lastToken = token; slot.lastRefusal = "
                                     + "io.berth.schemas.payload.RefuseReason.REVOKED;",
                             "",
