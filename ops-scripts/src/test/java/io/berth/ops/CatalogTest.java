@@ -133,7 +133,7 @@ class CatalogTest {
         cluster.berth("functions create f --code", code).ok();
         cluster.berth("functions publish f --alias live").ok();
         assertFails(409, "[live]", cluster.api("DELETE", "f:1", ""));
-        assertFails(1, "[live]", cluster.berth("functions delete f:1"));
+        assertFails(1, "elsewhere: live", cluster.berth("functions delete f:1"));
         assertFails(
                 400,
                 "only SQS",

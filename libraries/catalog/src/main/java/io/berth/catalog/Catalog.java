@@ -277,10 +277,7 @@ public final class Catalog {
         final Qualifier what = function.qualifier();
         final List<String> aliases = function.versions().aliasesOf(what.route().version());
         if (!what.isAlias() && !aliases.isEmpty()) {
-            throw new Failure(
-                    Failure.Kind.CONFLICT,
-                    "Unable to delete version because the following aliases reference it: "
-                            + aliases);
+            throw new VersionInUse(function.name().inCluster(), aliases);
         }
         return (cluster, read) -> cluster.delete(read, what);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.ChangeRejected;
+import io.berth.catalog.VersionInUse;
 import io.berth.code.LayerName;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
@@ -52,6 +53,11 @@ public final class LambdaError extends RuntimeException {
         final String message = error.getMessage();
         if (error instanceof final ChangeRejected rejected) {
             return ofChange(rejected, rejected.function);
+        }
+        if (error instanceof final VersionInUse used) {
+            return conflict(
+                    "Unable to delete version because the following aliases reference it: "
+                            + used.aliases);
         }
         if (error instanceof final Failure failure) {
             return switch (failure.kind()) {
