@@ -17,8 +17,9 @@ public final class ChangeRejected extends Failure {
                     case TOO_MANY_FUNCTIONS -> Kind.STORAGE_FULL;
                     default -> Kind.CONFLICT;
                 },
-                "cannot change function %s/%s: %s"
-                        .formatted(function.tenant(), function.inCluster(), explain(reason)));
+                "cannot change function %s/%s: %s (%s)"
+                        .formatted(
+                                function.tenant(), function.inCluster(), explain(reason), reason));
         this.function = function;
         this.reason = reason;
     }
@@ -36,7 +37,7 @@ public final class ChangeRejected extends Failure {
                     "its reserved concurrency is more than the tenant has left: lower it, or raise the tenant's limit with 'berth tenants set'";
             case UNSUPPORTED_VERSION ->
                     "the cluster needs a higher feature level, see berth cluster status";
-            default -> reason.name();
+            default -> "the cluster rejected it";
         };
     }
 }

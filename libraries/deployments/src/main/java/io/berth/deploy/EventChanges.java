@@ -161,7 +161,7 @@ final class EventChanges {
                 plan.create(Plan.Phase.EVENT_SETTINGS, resource, queue, step);
             }
         } else if (queue.isEmpty()) {
-            plan.delete(Plan.Phase.EVENT_SETTINGS, resource, step);
+            plan.delete(Plan.Phase.OLD_QUEUES, resource, step);
         } else {
             final Differences found = new Differences().name("queue", possible, Set.of(queue));
             plan.update(Plan.Phase.EVENT_SETTINGS, resource, found, step);

@@ -40,6 +40,7 @@ public final class Plan {
         SITES,
         OLD_TRIGGERS,
         OLD_SETTINGS,
+        OLD_QUEUES,
         OLD_ALIASES,
         OLD_FUNCTIONS,
         OLD_LAYERS;

@@ -85,7 +85,8 @@ public final class Transition {
                 .anyMatch(
                         change ->
                                 change.phase() == Plan.Phase.URLS
-                                        || change.phase().compareTo(Plan.Phase.SITES) >= 0)) {
+                                        || change.phase().compareTo(Plan.Phase.SITES) >= 0
+                                                && change.phase() != Plan.Phase.OLD_QUEUES)) {
             // Front ends use the former routes and URLs until then.
             Await.until(SiteCatalog.PROPAGATION, () -> false);
         }
