@@ -96,6 +96,7 @@
     <aws.sdk.version>2.59.7</aws.sdk.version>
     <!-- Tests that take long or need a quiet machine: only in profile long-tests. -->
     <excludedGroups>long</excludedGroups>
+    <berth.long>long &amp; !release</berth.long>
     <!-- Test JVMs of the modules whose fast tests judge no times; such a module sets forkCount to this. -->
     <berth.forks>2</berth.forks>
     <!-- The profile "coverage" sets this to its agent. -->
@@ -321,7 +322,7 @@
       <!-- Runs only the tests tagged "long". -->
       <id>long-tests</id>
       <properties>
-        <groups>long</groups>
+        <groups>${berth.long}</groups>
         <excludedGroups/>
         <berth.forks>1</berth.forks>
         <maven.source.skip>true</maven.source.skip>
@@ -340,7 +341,7 @@
                 <id>concurrent</id>
                 <goals><goal>test</goal></goals>
                 <configuration>
-                  <groups>long &amp; concurrent</groups>
+                  <groups>${berth.long} &amp; concurrent</groups>
                   <forkCount>2</forkCount>
                 </configuration>
               </execution>
@@ -367,6 +368,11 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- With long-tests, also runs those of benchmarks, plots and the explorer. -->
+      <id>release-tests</id>
+      <properties><berth.long>long</berth.long></properties>
     </profile>
     <profile>
       <!-- Writes a coverage report to target/site/jacoco in each module. -->

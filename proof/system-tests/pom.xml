@@ -74,7 +74,7 @@
                 <id>waiting</id>
                 <goals><goal>test</goal></goals>
                 <configuration>
-                  <groups>long &amp; waiting</groups>
+                  <groups>${berth.long} &amp; waiting</groups>
                   <forkCount>2</forkCount>
                 </configuration>
               </execution>

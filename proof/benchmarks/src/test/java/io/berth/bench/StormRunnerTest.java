@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@Tag("release")
 class StormRunnerTest {
     private static final int SANDBOXES = 200;
 

@@ -41,6 +41,7 @@ class ExplorerTest {
     }
 
     @Tag("long")
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("scenarios")
     void shouldFindNothingWithinAFewChoices(final String name) {
@@ -131,6 +132,7 @@ class ExplorerTest {
     }
 
     @Tag("long")
+    @Tag("release")
     @Test
     void shouldFindThatALostWorkerGoesOnWithoutALease() {
         final Scenario scenario =

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code berth failover}, short: what it measures is for a quiet machine, what holds is not. */
 @Tag("long")
+@Tag("release")
 class FailoverBenchTest {
     private static final int KILLS = 2;
     private static final int RATE = 100;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code berth bench}, short: what it measures is for a quiet machine, that all is right is not.
  */
 @Tag("long")
+@Tag("release")
 class LatencyBenchTest {
     private static final int MODES = 3;
 

@@ -54,6 +54,7 @@ class BenchBalanceCommandTest {
     /** The other parts take minutes, and use the same testbed, rounds and report. */
     @Test
     @Tag("long")
+    @Tag("release")
     @Timeout(600)
     void shouldReportEachCaseAndLeaveNoProcess(@TempDir final Path directory) throws IOException {
         final Optional<String> obstacle = Host.local().obstacle(List.of(Part.values()));

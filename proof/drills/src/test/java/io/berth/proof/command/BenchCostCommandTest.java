@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BenchCostCommandTest {
     @Test
     @Tag("long")
+    @Tag("release")
     @Timeout(600)
     void shouldReportTheCostOfEachProcessAndTheRatiosToNginx(@TempDir final Path directory)
             throws IOException {

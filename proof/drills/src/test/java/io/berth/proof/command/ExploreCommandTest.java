@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("long")
+@Tag("release")
 @Tag("concurrent")
 class ExploreCommandTest {
     @TempDir private Path directory;

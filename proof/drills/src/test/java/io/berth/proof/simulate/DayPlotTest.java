@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 
 @Tag("long")
+@Tag("release")
 @Tag("concurrent")
 class DayPlotTest {
     @TempDir private Path directory;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("release")
 @Tag("concurrent")
 class PausedSubjectTest {
     /** After a pause of this length, an ordinary client seeks a second session. */
