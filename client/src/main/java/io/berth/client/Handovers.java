@@ -53,9 +53,11 @@ public final class Handovers {
         this.session = session;
     }
 
-    /** Runs a deployment or rollback. When this returns, new calls run the new code. */
-    public <T> T ofFunction(final String tenant, final String name, final Supplier<T> change) {
-        final FunctionInfo function = session.ask(admin -> admin.describeFunction(tenant, name));
+    /**
+     * Runs a deployment or rollback; a new function is null. When this returns, new calls run the
+     * new code.
+     */
+    public <T> T ofFunction(final FunctionInfo function, final Supplier<T> change) {
         return around(function == null ? List.of() : List.of(function), change);
     }
 

@@ -1,6 +1,5 @@
 package io.berth.ops;
 
-import io.berth.catalog.FunctionFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,7 +40,6 @@ final class Rehearsal {
                     "--ingress",
                     "127.0.0.1:" + silent.getLocalPort());
         }
-        new FunctionFiles(null); // This loads the classes of its cache.
         for (final String path : System.getProperty("java.class.path").split(File.pathSeparator)) {
             if (path.endsWith(".jar")) {
                 load(path);

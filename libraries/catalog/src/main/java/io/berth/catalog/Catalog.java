@@ -51,7 +51,7 @@ public final class Catalog {
         nodes = new AnyNode(cluster.ingress(), cluster::identity);
         code = new CodeClient(cluster.ingress(), cluster::identity);
         storage = TenantStorage.of(code, admin);
-        files = new FunctionFiles(code);
+        files = new FunctionFiles(code, events.isServer);
         layers = new LayerCatalog(storage);
     }
 
@@ -162,24 +162,33 @@ public final class Catalog {
         }
         final Supplier<AdminReply> make =
                 () -> admin.change(client -> change.make(client.versions(), read));
-        final AdminReply reply = change.handOver(new Handovers(admin), read, make);
+        change.prepare(new Handovers(admin), read);
+        final AdminReply reply = new Handovers(admin).ofFunction(before, make);
         if (reply.reason() == RejectReason.ALREADY_EXISTS) {
             return Optional.empty();
         }
         require(name, reply);
         if (changesCode) {
-            events.offerDeadLetterQueue(name, () -> changedQueue(before, find(name)));
+            events.offerDeadLetterQueue(name, () -> changedQueue(name, before, change));
         }
         return Optional.of(reply.version());
     }
 
-    private String changedQueue(final FunctionInfo before, final FunctionInfo after) {
-        return queueOf(after).equals(queueOf(before)) ? null : queueOf(after);
+    private String changedQueue(
+            final FunctionName name, final FunctionInfo before, final Change change) {
+        final String queue =
+                change instanceof final Change.Deploy deploy
+                        ? queueOf(deploy.settings())
+                        : deadLetterQueue(name);
+        return queue.equals(queueOf(before)) ? null : queue;
     }
 
     private String queueOf(final FunctionInfo function) {
-        final Manifest manifest =
-                function == null ? null : files.manifestUnlessLost(function.settings());
+        return function == null ? "" : queueOf(function.settings());
+    }
+
+    private String queueOf(final FunctionSettings settings) {
+        final Manifest manifest = files.manifestUnlessLost(settings);
         return manifest == null ? "" : FunctionSetting.DEAD_LETTER_QUEUE.in(manifest);
     }
 

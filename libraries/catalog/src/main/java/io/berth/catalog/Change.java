@@ -8,7 +8,6 @@ import io.berth.client.FunctionVersions;
 import io.berth.client.Handovers;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
-import java.util.function.Supplier;
 
 /**
  * One command that changes a function, together with its notes, if it is unchanged since it was
@@ -20,15 +19,8 @@ public interface Change {
 
     AdminReply make(AdminVersions cluster, FunctionVersions read);
 
-    /** Runs {@code make}, and first starts the sandboxes to which the change moves traffic. */
-    default AdminReply handOver(
-            final Handovers handovers,
-            final FunctionVersions read,
-            final Supplier<AdminReply> make) {
-        return redeploys() && read.exists()
-                ? handovers.ofFunction(read.tenant(), read.name(), make)
-                : make.get();
-    }
+    /** Starts the sandboxes to which the change moves the calls of an alias. */
+    default void prepare(final Handovers handovers, final FunctionVersions read) {}
 
     /** Returns whether {@code $LATEST} may get another manifest. */
     default boolean redeploys() {
@@ -64,12 +56,8 @@ public interface Change {
         }
 
         @Override
-        public AdminReply handOver(
-                final Handovers handovers,
-                final FunctionVersions read,
-                final Supplier<AdminReply> make) {
+        public void prepare(final Handovers handovers, final FunctionVersions read) {
             handovers.beforeAlias(read, alias, route);
-            return make.get();
         }
     }
 
@@ -81,14 +69,10 @@ public interface Change {
         }
 
         @Override
-        public AdminReply handOver(
-                final Handovers handovers,
-                final FunctionVersions read,
-                final Supplier<AdminReply> make) {
+        public void prepare(final Handovers handovers, final FunctionVersions read) {
             if (what.isAlias()) {
                 handovers.beforeRollback(read, what);
             }
-            return Change.super.handOver(handovers, read, make);
         }
 
         @Override

@@ -35,7 +35,7 @@ public final class EventSettings {
     /** This client does not wait for a leader. */
     public final EventClient quick;
 
-    private final boolean isServer;
+    final boolean isServer;
     private final Consumer<String> warnings;
     private final TenantPool removals = new TenantPool("berth-event-settings", 4);
 

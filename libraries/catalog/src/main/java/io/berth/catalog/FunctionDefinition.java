@@ -83,6 +83,7 @@ public final class FunctionDefinition {
     public FunctionSettings store(final Catalog catalog, final Consumer<String> warnings) {
         options.warnings().forEach(warnings);
         final Manifest manifest = FunctionFiles.access(this::manifest);
+        catalog.files.keep(manifest);
         final RuntimeChoice choice =
                 FunctionFiles.access(
                         () -> WorkerLabels.choose(catalog.nodes, settings, manifest, warnings));

@@ -1,8 +1,6 @@
 package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.code.BadCode;
@@ -15,6 +13,7 @@ import io.berth.errors.UserError;
 import io.berth.json.Json;
 import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
+import java.util.Map;
 
 /**
  * Reads and stores manifests and notes on the nodes. These documents are immutable, so they are
@@ -23,19 +22,15 @@ import java.io.IOException;
 public final class FunctionFiles {
 
     private final CodeClient nodes;
-    private final Cache<String, byte[]> kept =
-            Caffeine.newBuilder()
-                    .executor(Runnable::run)
-                    .maximumWeight(16 << 20)
-                    .weigher((String key, byte[] file) -> 256 + file.length)
-                    .build();
+    private final Map<String, byte[]> kept;
 
     /** A blocking use of the code store. */
     public interface Access<T> {
         T run() throws IOException;
     }
 
-    public FunctionFiles(final CodeClient nodes) {
+    FunctionFiles(final CodeClient nodes, final boolean isServer) {
+        kept = Caches.create(isServer, file -> file.length);
         this.nodes = nodes;
     }
 
@@ -74,8 +69,13 @@ public final class FunctionFiles {
         return notes.isEmpty() ? "" : access(() -> nodes.put(tenant, Json.bytes(notes)));
     }
 
+    /** Saves fetching a manifest that this process has just stored. */
+    void keep(final Manifest stored) {
+        kept.put(stored.digest() + stored.tenant(), stored.toBytes());
+    }
+
     private byte[] get(final String tenant, final String digest) throws IOException {
-        byte[] bytes = kept.getIfPresent(digest + tenant);
+        byte[] bytes = kept.get(digest + tenant);
         if (bytes == null) {
             bytes = nodes.get(tenant, digest);
             kept.put(digest + tenant, bytes);

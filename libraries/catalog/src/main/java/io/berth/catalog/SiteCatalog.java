@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.berth.code.Manifest;
 import io.berth.json.Json;
 import io.berth.routes.Site;
@@ -38,23 +36,18 @@ public final class SiteCatalog {
 
     private static final String SECTION = "sites";
     private static final String FILE = "archive";
-    private static final int MAX_CACHED_BYTES = 16 << 20;
 
     private final TenantStorage storage;
     private final TenantDocuments documents;
 
     /** Parsed sites by digest and tenant. The files are immutable. */
-    private final Cache<String, Parsed> cached =
-            Caffeine.newBuilder()
-                    .executor(Runnable::run)
-                    .maximumWeight(MAX_CACHED_BYTES)
-                    .weigher((String key, Parsed file) -> Math.max(4_096, file.bytes))
-                    .build();
+    private final Map<String, Parsed> cached;
 
     /** The site is null if the file is invalid. */
     private record Parsed(Site site, int bytes) {}
 
-    public SiteCatalog(final TenantStorage storage) {
+    public SiteCatalog(final TenantStorage storage, final boolean isServer) {
+        cached = Caches.create(isServer, Parsed::bytes);
         this.storage = storage;
         documents = new TenantDocuments(storage);
     }
@@ -164,7 +157,7 @@ public final class SiteCatalog {
     }
 
     private Site load(final String tenant, final String digest) throws IOException {
-        Parsed file = cached.getIfPresent(digest + tenant);
+        Parsed file = cached.get(digest + tenant);
         if (file == null) {
             final byte[] bytes = storage.get(tenant, digest);
             try {

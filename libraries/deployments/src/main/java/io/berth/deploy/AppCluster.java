@@ -33,7 +33,7 @@ public final class AppCluster {
         events = catalog.events.store;
         apps = new AppCatalog(catalog.storage, tenant);
         layers = new LayerCatalog(catalog.storage);
-        sites = new SiteCatalog(catalog.storage);
+        sites = new SiteCatalog(catalog.storage, false);
         if (!catalog.storage.hasDocuments()) {
             throw new Failure(TenantStorage.needDocuments("applications"));
         }

@@ -52,6 +52,8 @@ public class AdminSession implements Admin, AutoCloseable {
     private final AdminClient client;
     private final ClusterHandle cluster;
     private final Duration timeout;
+    private Catalog catalog;
+    private Consumer<String> warnings = line -> {};
 
     /** The client may be null in tests that override the requests. */
     public AdminSession(
@@ -75,11 +77,20 @@ public class AdminSession implements Admin, AutoCloseable {
 
     /** Returns the cluster's catalog, which is usable while this session is open. */
     public Catalog catalog(final Consumer<String> warnings) {
-        return new Catalog(this, cluster, new EventSettings(cluster, timeout, false, warnings));
+        if (catalog == null) {
+            catalog =
+                    new Catalog(
+                            this,
+                            cluster,
+                            new EventSettings(
+                                    cluster, timeout, false, line -> this.warnings.accept(line)));
+        }
+        this.warnings = warnings;
+        return catalog;
     }
 
     public SiteCatalog sites() {
-        return new SiteCatalog(catalog(warning -> {}).storage);
+        return new SiteCatalog(catalog(warnings).storage, false);
     }
 
     /** Splits {@code NAME:QUALIFIER}, unless a function of release 0.1 has that whole name. */

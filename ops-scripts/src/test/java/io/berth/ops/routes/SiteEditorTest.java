@@ -30,7 +30,7 @@ class SiteEditorTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final Output output = new Output(System.out, new PrintStream(err, true, UTF_8));
     private final MemoryStorage storage = new MemoryStorage();
-    private final SiteCatalog catalog = new SiteCatalog(storage);
+    private final SiteCatalog catalog = new SiteCatalog(storage, false);
     private final SiteEditor editor = new SiteEditor(catalog, output);
 
     @Test

@@ -42,7 +42,7 @@ public final class ControlPlane {
         catalog.onChange(this::forget);
         lists = new FunctionLists(catalog);
         recursion = new RecursionRoutes(catalog);
-        sites = new SiteCatalog(catalog.storage);
+        sites = new SiteCatalog(catalog.storage, true);
         tenants = new Tenants(this::tenantNames);
         hosts =
                 new Lookups<>(
