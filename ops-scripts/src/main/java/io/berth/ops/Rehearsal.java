@@ -21,6 +21,11 @@ final class Rehearsal {
                     "io/berth/client/",
                     "io/berth/ops/admin/",
                     "io/berth/catalog/",
+                    "io/berth/code/",
+                    "io/berth/concurrent/",
+                    "io/berth/control/",
+                    "io/berth/ops/cli/",
+                    "io/berth/ops/local/",
                     "io/berth/text/",
                     "io/berth/ops/output/TextTable",
                     "io/berth/schemas/protocol/");
