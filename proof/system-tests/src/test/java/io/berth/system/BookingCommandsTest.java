@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What an operator sees and sets of bookings, on a real cell. */
 @Tag("long")
+@Tag("waiting")
 @Timeout(180)
 class BookingCommandsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);

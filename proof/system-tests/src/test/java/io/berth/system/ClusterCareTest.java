@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** What looks after a cluster's processes: the supervisor, and the rolling restart. */
 @Tag("long")
+@Tag("waiting")
 class ClusterCareTest {
     private static final int RATE = 50;
     private static final int WORKERS = 2;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The operator's commands against a real local cluster, as typed in a terminal. */
 @Tag("long")
+@Tag("waiting")
 class OperatorCommandsTest {
     private final ObjectMapper json = new ObjectMapper();
 

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * again from a snapshot.
  */
 @Tag("long")
+@Tag("waiting")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlacementFeaturesTest {

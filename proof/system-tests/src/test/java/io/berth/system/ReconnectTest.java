@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** A peer that is back on a new session before the close of its old one is logged (rule 6). */
 @Tag("long")
+@Tag("waiting")
 class ReconnectTest {
     private static final Duration GRACE = Duration.ofSeconds(2);
 

@@ -58,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Large payloads and streams on a real cell. Each wait ends with the deadline of its call. */
 @Tag("long")
+@Tag("waiting")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TransfersTest {
     private static final String FUNCTION = Fleet.TENANT + "/writer";

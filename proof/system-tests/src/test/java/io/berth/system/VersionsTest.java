@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for versions on a real cell, beside a client that books. */
 @Tag("long")
+@Tag("waiting")
 @Timeout(180)
 class VersionsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
