@@ -61,7 +61,7 @@ final class RequestMutants {
                             "Sweeps",
                             "core.invocations.lose(invocation);",
                             "if (invocation != NONE) { core.invocations.reject(invocation, "
-                                    + "io.berth.schemas.protocol.RejectReason.NO_CAPACITY, 1); }",
+                                    + "io.berth.schemas.protocol.RejectReason.NO_CAPACITY, 1, 0, 0, 0, io.berth.schemas.protocol.RejectReason.NONE); }",
                             "was told NOT_RUN",
                             scenario("a worker that lives through its grace")),
                     ofHeart(
