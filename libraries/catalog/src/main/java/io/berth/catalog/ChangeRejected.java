@@ -17,9 +17,9 @@ public final class ChangeRejected extends Failure {
                     case TOO_MANY_FUNCTIONS -> Kind.STORAGE_FULL;
                     default -> Kind.CONFLICT;
                 },
-                "cannot change function %s/%s: %s (%s)"
+                "cannot change function %s/%s (%s): %s"
                         .formatted(
-                                function.tenant(), function.inCluster(), explain(reason), reason));
+                                function.tenant(), function.inCluster(), reason, explain(reason)));
         this.function = function;
         this.reason = reason;
     }
