@@ -457,8 +457,12 @@ public final class LocalClusterContext {
             // On a small machine, the JVMs' C2 compilers would starve the processes of CPU.
             addUnlessChosen(nodeJvmOptions, List.of(COMPILERS + 1));
             final List<String> others = isShortLived ? List.of(COMPILERS + 1) : THRIFTY_COMPILER;
-            List.of(workerJvmOptions, frontEndJvmOptions, eventJvmOptions)
-                    .forEach(options -> addUnlessChosen(options, others));
+            addUnlessChosen(workerJvmOptions, others);
+            addUnlessChosen(frontEndJvmOptions, others);
+            // Compiling the store's rare usage reports early would only delay calls.
+            addUnlessChosen(
+                    eventJvmOptions,
+                    others.stream().filter(option -> !option.matches("-XX:Tier[03].*")).toList());
         }
         return this;
     }

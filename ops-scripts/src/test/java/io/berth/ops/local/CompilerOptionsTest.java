@@ -59,4 +59,14 @@ class CompilerOptionsTest {
                         .replaceAll("\\s+", " ")
                         .contains("( " + String.join(" ", added) + " )"));
     }
+
+    @Test
+    void shouldNotCompileTheEventStoreEarly() {
+        final String early = "-XX:Tier3InvocationThreshold=60";
+        context.fitJvmsTo(2);
+
+        assertTrue(context.workerJvmOptions().contains(early));
+        assertFalse(context.eventJvmOptions().contains(early));
+        assertTrue(context.eventJvmOptions().contains(LESS_INLINING));
+    }
 }
