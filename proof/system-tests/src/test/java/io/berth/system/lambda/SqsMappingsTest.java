@@ -249,6 +249,8 @@ class SqsMappingsTest {
                                         config ->
                                                 config.onFailure(
                                                         to -> to.destination(ARN + "records"))));
+        // A crash between the steps of a change would leave such an outdated copy in the store.
+        cluster.store.copyDeadLetter(TENANT, "dead", ARN + "records");
         final String payload = "{\"fail\": \"boom\"}";
         final String id =
                 sdk.invoke(
