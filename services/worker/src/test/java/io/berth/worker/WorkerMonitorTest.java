@@ -2,11 +2,11 @@ package io.berth.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.isolation.LauncherCpu;
 import io.berth.metrics.MetricsServer;
+import io.berth.testing.Eventually;
 import io.berth.transport.FreePorts;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.load.ProcessHost;
@@ -16,7 +16,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,11 +61,11 @@ class WorkerMonitorTest implements ProcessHost {
                             driver.errors(),
                             line -> {});
             monitor.watch(agent.counters(), meter);
-            while (meter.latest() == null) {
-                assertFalse(Thread.interrupted());
-                agent.doWork();
-                LockSupport.parkNanos(1_000_000);
-            }
+            Eventually.await(
+                    Duration.ofSeconds(30),
+                    () -> "a measurement",
+                    agent::doWork,
+                    () -> meter.latest() != null);
 
             assertEquals(FAULT, monitor.whyNotReady());
             try (InputStream body =

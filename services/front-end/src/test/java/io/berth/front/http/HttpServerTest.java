@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.testing.Eventually;
 import io.netty.handler.codec.DateFormatter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
@@ -17,7 +19,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -225,10 +226,10 @@ class HttpServerTest {
     }
 
     private void awaitConnections(final int count) {
-        while (served.server.traffic.connections.get() != count) {
-            assertFalse(Thread.interrupted(), "the test's time is over");
-            LockSupport.parkNanos(1_000_000);
-        }
+        Eventually.await(
+                Duration.ofSeconds(30),
+                () -> count + " connections",
+                () -> served.server.traffic.connections.get() == count);
     }
 
     @Test

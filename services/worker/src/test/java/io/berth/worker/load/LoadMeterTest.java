@@ -2,18 +2,18 @@ package io.berth.worker.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.isolation.CpuTime;
 import io.berth.isolation.LauncherCpu;
+import io.berth.testing.Eventually;
 import io.berth.worker.protocol.LoadListener;
 import io.berth.worker.protocol.SandboxListener;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -124,11 +124,11 @@ class LoadMeterTest implements LoadListener, ProcessHost {
     }
 
     private void pollUntil(final String line) {
-        while (!heard.contains(line)) {
-            assertTrue(!Thread.interrupted(), heard::toString);
-            LockSupport.parkNanos(5_000_000);
-            meter.poll(System.nanoTime(), this);
-        }
+        Eventually.await(
+                Duration.ofSeconds(30),
+                () -> line + " in " + heard,
+                () -> meter.poll(System.nanoTime(), this),
+                () -> heard.contains(line));
     }
 
     @Override
