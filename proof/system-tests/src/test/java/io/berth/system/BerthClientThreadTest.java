@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A {@link BerthClient} sends, receives and runs callbacks on one thread. */
 @Tag("long")
+@Tag("waiting")
 @Timeout(180)
 class BerthClientThreadTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);

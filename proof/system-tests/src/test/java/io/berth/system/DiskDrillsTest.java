@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
+@Tag("waiting")
 class DiskDrillsTest {
     private static final DrillSettings SETTINGS = DrillAssert.atRate(20);
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * process goes on.
  */
 @Tag("long")
+@Tag("waiting")
 class HostileInputTest {
     private static final int MESSAGES = 500;
     private static final int LONGEST = 1_000;

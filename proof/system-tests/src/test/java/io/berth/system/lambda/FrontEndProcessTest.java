@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
+@Tag("waiting")
 class FrontEndProcessTest {
     private static final String INVOKE = "/2015-03-31/functions/none/invocations";
 
