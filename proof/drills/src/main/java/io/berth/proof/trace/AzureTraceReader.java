@@ -127,7 +127,8 @@ public final class AzureTraceReader {
         }
         if (functions.isEmpty()) {
             throw new TraceException(
-                    invocations.name() + ": no function with run times and memory");
+                    invocations.name()
+                            + ": no function with run times and memory; add their rows to the other two files");
         }
         return new Trace(name, functions, minutes, leftOut, guessed);
     }

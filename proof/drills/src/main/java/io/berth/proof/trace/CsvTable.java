@@ -130,7 +130,7 @@ final class CsvTable implements Closeable {
         if (row > MAX_ROWS) {
             throw new TraceException(file + ": more than " + MAX_ROWS + " rows");
         }
-        while (c >= 0 && c != '\n') {
+        while (c >= 0 && c != '\n' && c != '\r') {
             if (line.length() == MAX_ROW_LENGTH) {
                 throw new IOException("a row of more than " + MAX_ROW_LENGTH + " characters");
             }
@@ -138,6 +138,10 @@ final class CsvTable implements Closeable {
             c = reader.read();
         }
 
+        reader.mark(1);
+        if (c == '\r' && reader.read() != '\n') {
+            reader.reset();
+        }
         return line.toString();
     }
 
@@ -198,7 +202,12 @@ final class CsvTable implements Closeable {
             // The first column that has no cell, or the first cell that has no column.
             final String column =
                     cells.length < wanted ? name(cells.length) : String.valueOf(wanted + 1);
-            throw error(column, cells.length + " cells under " + wanted + " columns");
+            throw error(
+                    column,
+                    cells.length
+                            + " cells under "
+                            + wanted
+                            + " columns; make the first row the only heading");
         }
     }
 
@@ -242,7 +251,7 @@ final class CsvTable implements Closeable {
     String text(final String column) {
         final String text = cells[column(column)].trim();
         if (text.isEmpty()) {
-            throw error(column, "is empty");
+            throw error(column, "is empty; fill it or remove the row");
         }
         return text;
     }
@@ -255,7 +264,8 @@ final class CsvTable implements Closeable {
             // If the separator is not a comma, a comma is a decimal point.
             value = Double.parseDouble(separator == ',' ? text : text.replace(',', '.'));
         } catch (final NumberFormatException ex) {
-            throw error(column, "'" + text + "' is not a number");
+            throw error(
+                    column, "'" + text + "' is not a number; omit units and thousands separators");
         }
         if (!(value >= 0 && value < 1e15)) {
             throw error(column, "'" + text + "' is below 0 or too large");
@@ -278,7 +288,9 @@ final class CsvTable implements Closeable {
         } catch (final NumberFormatException ex) {
             throw error(
                     name(column),
-                    text.isEmpty() ? "is empty" : "'" + text + "' is not a whole number");
+                    text.isEmpty()
+                            ? "is empty; fill it or remove the row"
+                            : "'" + text + "' is not a whole number");
         }
     }
 

@@ -146,7 +146,7 @@ class SimulateCommandTest {
                 "HashApp,HashOwner,AverageAllocatedMb\na,b,much\n");
         assertLine(
                 sample.resolve("memory.csv.gz")
-                        + ": row 2: column AverageAllocatedMb: 'much' is not a number");
+                        + ": row 2: column AverageAllocatedMb: 'much' is not a number; omit units and thousands separators");
         Files.delete(sample.resolve("memory.csv.gz"));
         assertLine(
                 sample

@@ -150,7 +150,8 @@ class AzureTraceReaderTest {
     void shouldRefuseRowsOfAnotherLength() throws IOException {
         write("memory.csv", "HashApp,HashOwner,SampleCount,AverageAllocatedMb", "a1,o1,4,5,6");
 
-        assertMessage("memory.csv: row 2: column 5: 5 cells under 4 columns");
+        assertMessage(
+                "memory.csv: row 2: column 5: 5 cells under 4 columns; make the first row the only heading");
     }
 
     @Test
@@ -223,7 +224,8 @@ class AzureTraceReaderTest {
     void shouldNameTheColumnThatARowLacks() throws IOException {
         write("memory.csv", "HashApp,HashOwner,SampleCount,AverageAllocatedMb", "a1,o1,4");
 
-        assertMessage("memory.csv: row 2: column AverageAllocatedMb: 3 cells under 4 columns");
+        assertMessage(
+                "memory.csv: row 2: column AverageAllocatedMb: 3 cells under 4 columns; make the first row the only heading");
     }
 
     @Test
@@ -241,7 +243,8 @@ class AzureTraceReaderTest {
     void shouldNameTheColumnOfAnEmptyCell() throws IOException {
         write("invocations.csv", "HashFunction,HashApp,HashOwner,minute_1,minute_2", "f1,a1,o1,,2");
 
-        assertMessage("invocations.csv: row 2: column minute_1: is empty");
+        assertMessage(
+                "invocations.csv: row 2: column minute_1: is empty; fill it or remove the row");
     }
 
     @Test
@@ -379,5 +382,13 @@ class AzureTraceReaderTest {
 
     private void write(final String file, final String... lines) throws IOException {
         Files.write(directory.resolve(file), java.util.List.of(lines));
+    }
+
+    @Test
+    void shouldReadLinesThatEndWithACarriageReturn() throws IOException {
+        final Path file = directory.resolve("durations.csv");
+        Files.writeString(file, Files.readString(file).replace('\n', '\r'));
+
+        assertEquals(2, AzureTraceReader.readDirectory(directory).functions().size());
     }
 }
