@@ -24,6 +24,8 @@ public enum FunctionSetting {
 
     public final String jsonKey;
     public final String label;
+
+    /** The limit of Lambda's API. Flags and templates accept longer values. */
     public final int maxLength;
 
     FunctionSetting(
