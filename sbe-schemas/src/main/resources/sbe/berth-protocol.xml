@@ -43,6 +43,8 @@
       <choice name="outlivesClient" description="a run that has begun goes on when the grace of its client ends; from feature level 2 on">4</choice>
       <choice name="holdsCalls" description="the client keeps no more requests open than it has had calls waiting; from feature level 3 on">5</choice>
       <choice name="followsAdvice" description="the client holds no more slots than SlotAdvice names, so the request never waits for CPU; from feature level 4 on">6</choice>
+      <choice name="mayStand" description="the placement may be a standing booking, even without mayBook; from feature level 4 on">7</choice>
+      <choice name="inBackground" description="no call waits: the request only replaces a standing booking, and deadlineNs is the time since the last call; from feature level 4 on">8</choice>
     </set>
     <enum name="RejectReason" encodingType="uint8" description="Why the balancer said no; part of the contract">
       <validValue name="NONE" description="no rejection">0</validValue>
@@ -341,7 +343,7 @@
     <field name="functionId" id="10" type="uint64" description="function id"/>
     <field name="timeoutNs" id="11" type="int64" description="the function time limit, enforced by the worker"/>
     <field name="mac" id="12" type="Mac" description="certificate for the worker"/>
-    <field name="payloadLength" id="13" type="uint32" description="bytes that the worker will accept; of a booking 2147483648 and the most milliseconds that it lasts"/>
+    <field name="payloadLength" id="13" type="uint32" description="bytes that the worker will accept; of a booking 2147483648 and the most milliseconds that it lasts, with bit 30 if it is standing and bit 29 if it is lasting"/>
     <field name="functionVersion" id="14" type="uint32" description="version that runs"/>
     <field name="cellEpoch" id="15" type="uint32" description="raised by a restore from backup"/>
     <field name="keyId" id="16" type="uint32" description="key that made the MAC"/>
@@ -438,6 +440,13 @@
     <field name="causeAllowed" id="9" type="uint32" description="maximum of what cause names"/>
     <field name="limitKind" id="10" type="RejectReason" description="the function's tightest concurrency limit"/>
     <field name="cause" id="11" type="RejectReason" description="what a backlog waits for"/>
+  </sbe:message>
+  <sbe:message name="LeaderPulse" id="34" sinceVersion="4" description="Answers a Demand without functions. Its sender also gets one after every change of the configuration in this term">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
+    <field name="changes" id="3" type="uint64" description="within a term, grows whenever the configuration may have changed"/>
+    <field name="outageNs" id="4" type="int64" description="as in SetOutage"/>
+    <field name="maxPayloadLength" id="5" type="int32" description="as in InitialiseCell, or the last SetMaxPayload"/>
   </sbe:message>
   <sbe:message name="SessionUse" id="32" sinceVersion="2" description="Who holds the sessions: answers QueryStatus, before the StatusReply; not numbered, so that who does not know it misses nothing">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
@@ -596,6 +605,7 @@
     <field name="lastEventApplied" id="5" type="uint64" description="events up to this one are applied"/>
     <field name="pulseNumber" id="6" type="uint64" description="number of this worker message, echoed by its acknowledgement; renews the lease from its send time"/>
     <field name="featureLevel" id="7" type="uint16" sinceVersion="3" description="feature level in force"/>
+    <field name="outageNs" id="8" type="int64" sinceVersion="4" description="the lease of standing bookings, from the send time of that message"/>
   </sbe:message>
   <sbe:message name="StartSandbox" id="63" description="Command: start a sandbox">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
@@ -653,7 +663,7 @@
     <field name="commandNumber" id="5" type="uint64" description="number of this command for the incarnation, from 1"/>
     <field name="sandboxId" id="6" type="uint64" description="sandbox id"/>
     <field name="token" id="7" type="uint64" description="fencing token; 0: none"/>
-    <field name="turnNs" id="9" type="int64" description="its turn lasts so long from its first run"/>
+    <field name="turnNs" id="9" type="int64" description="its turn lasts so long from its first run; negative: it ends without waiting for a first run"/>
     <field name="sandboxSlot" id="8" type="uint16" description="slot inside the sandbox, from 0"/>
   </sbe:message>
   <sbe:message name="KeepBooking" id="72" sinceVersion="2" description="Command: withdraws the recall of a booking, or renews it if it has none. A booking that has refused a run still ends">
@@ -907,6 +917,10 @@
   <sbe:message name="SetLease" id="127" sinceVersion="2" description="Sets the lease of workers that take bookings; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
     <field name="leaseNs" id="2" type="int64" description="from the lease of InitialiseCell to 30 s"/>
+  </sbe:message>
+  <sbe:message name="SetOutage" id="282" sinceVersion="4" description="Sets how long standing bookings serve without a leader; answered with AdminResult">
+    <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
+    <field name="outageNs" id="2" type="int64" description="0 (no standing bookings) to 1 hour"/>
   </sbe:message>
   <sbe:message name="SetMaxPayload" id="266" sinceVersion="2" description="Sets the longest payload that the cell admits; answered with AdminResult">
     <field name="correlationId" id="1" type="uint64" description="chosen by the asker, returned as it is"/>
@@ -1282,6 +1296,7 @@
     <field name="leaseNs" id="3" type="int64" description="as in SetLease"/>
     <field name="shortestNs" id="4" type="int64" description="the lease of InitialiseCell"/>
     <field name="maxPayloadLength" id="5" type="int32" description="as in InitialiseCell, or the last SetMaxPayload"/>
+    <field name="outageNs" id="6" type="int64" sinceVersion="4" description="as in SetOutage"/>
   </sbe:message>
   <sbe:message name="ExplainedCall" id="201" sinceVersion="2" description="One call or booking, before the AdminResult that answers Explain">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>

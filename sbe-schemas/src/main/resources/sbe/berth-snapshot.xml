@@ -511,7 +511,7 @@
   <sbe:message name="SharedSlots" id="42" sinceVersion="2" description="The held slots of one shared sandbox">
     <field name="sandbox" id="1" type="int32" description="index"/>
     <group name="slots" id="2" dimensionType="groupSizeEncoding" description="in the order of their numbers">
-      <field name="token" id="3" type="int64" description="fencing token"/>
+      <field name="token" id="3" type="int64" description="fencing token, negated if the slot is standing"/>
       <field name="invocation" id="4" type="int32" description="holder; -1: told LOST"/>
       <field name="reportedLoss" id="5" type="uint8" description="1: the last report says that its run is known and not under way"/>
     </group>
@@ -562,10 +562,32 @@
       <field name="document" id="7" type="Sha256Words" description="digest of its document; all 0: none"/>
     </group>
   </sbe:message>
-  <sbe:message name="FunctionHandovers" id="55" sinceVersion="4" description="The functions that are in a handover">
+  <sbe:message name="FunctionHandovers" id="55" sinceVersion="4" description="The functions that are in a handover, or have had standing slots on a dead worker">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the function"/>
       <field name="inHandover" id="3" type="int32" description="1: a handover lasts until moveAtNs in FunctionLoads"/>
+      <field name="strandedUntilNs" id="4" type="int64" description="until this cluster time, a dead worker may run calls of the function"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="Outages" id="56" sinceVersion="4" description="What the record of the cluster lacks about outages">
+    <field name="outageNs" id="1" type="int64" description="as in SetOutage"/>
+    <field name="earlierLeasesUntilNs" id="2" type="int64" description="cluster time at which the leases of earlier outage policies have expired"/>
+    <field name="hiddenUntilNs" id="3" type="int64" description="until this cluster time, standing bookings of a lost history may run calls"/>
+    <field name="halved" id="4" type="int32" description="1: that time has not come yet"/>
+    <field name="silenceUntilNs" id="5" type="int64" description="until this cluster time, no worker is declared dead"/>
+    <field name="silenceLimitNs" id="6" type="int64" description="the latest value of silenceUntilNs; 0: no mass silence"/>
+  </sbe:message>
+  <sbe:message name="StandingSandboxes" id="57" sinceVersion="4" description="The sandboxes whose only slot is standing">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the sandbox"/>
+      <field name="standing" id="3" type="uint8" description="1"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="StandingBookings" id="58" sinceVersion="4" description="The invocations that are standing bookings">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the invocation"/>
+      <field name="standing" id="3" type="uint8" description="1: ends when idle; 2: lasting; 3: lasting, and granted without a call"/>
+      <field name="usedAtNs" id="4" type="int64" description="cluster time of its last known use"/>
     </group>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">

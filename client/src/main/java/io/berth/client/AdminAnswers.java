@@ -307,6 +307,7 @@ final class AdminAnswers {
                 reply,
                 storageOf == reply.correlationId() ? storage : null,
                 prefaces.lease,
-                prefaces.maxPayloadLength);
+                prefaces.maxPayloadLength,
+                prefaces.outageNs);
     }
 }

@@ -40,6 +40,7 @@ import io.berth.schemas.protocol.SetBookingsEncoder;
 import io.berth.schemas.protocol.SetFeatureLevelEncoder;
 import io.berth.schemas.protocol.SetLeaseEncoder;
 import io.berth.schemas.protocol.SetMaxPayloadEncoder;
+import io.berth.schemas.protocol.SetOutageEncoder;
 import io.berth.schemas.protocol.SetPerSandboxEncoder;
 import io.berth.schemas.protocol.SetPolicyEncoder;
 import io.berth.schemas.protocol.SetStoragePolicyEncoder;
@@ -350,6 +351,15 @@ public final class AdminClient implements AutoCloseable {
         }
         final SetLeaseEncoder message = questions.begin(new SetLeaseEncoder());
         return questions.command("set the lease", message.leaseNs(lease.toNanos()));
+    }
+
+    /** Sets how long standing bookings serve without a leader: 0 to 1 hour. Needs level 4. */
+    public AdminReply setOutage(final Duration outage) {
+        if (featureLevel() < 4) {
+            return UNSUPPORTED;
+        }
+        final SetOutageEncoder message = questions.begin(new SetOutageEncoder());
+        return questions.command("set the outage policy", message.outageNs(outage.toNanos()));
     }
 
     /** Sets the payload limit, 0 to 6,291,556 bytes. UNSUPPORTED_VERSION below feature level 2. */

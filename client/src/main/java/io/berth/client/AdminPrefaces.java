@@ -26,6 +26,7 @@ final class AdminPrefaces {
     CellStatus.Bookings cell;
     PolicyInfo.Lease lease;
     Integer maxPayloadLength;
+    Long outageNs;
 
     /** Discards the details once the response has been decoded. */
     void clear() {
@@ -35,6 +36,7 @@ final class AdminPrefaces {
         cell = null;
         lease = null;
         maxPayloadLength = null;
+        outageNs = null;
     }
 
     /** Stores the message if it belongs to the request with this correlation id. */
@@ -71,6 +73,7 @@ final class AdminPrefaces {
                 if (message.correlationId() == correlationId) {
                     lease = RecordFields.read(PolicyInfo.Lease.class, message);
                     maxPayloadLength = message.maxPayloadLength();
+                    outageNs = message.outageNs() < 0 ? null : message.outageNs();
                 }
             }
             default -> {}

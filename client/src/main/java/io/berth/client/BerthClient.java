@@ -4,6 +4,7 @@ import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.LeaderContact;
 import io.berth.client.protocol.Rejection;
 import io.berth.config.JdkAccess;
 import io.berth.transport.AdaptiveSpin;
@@ -198,6 +199,13 @@ public final class BerthClient implements AutoCloseable {
     /** Whether the client is ready and is not reconnecting because the leader has gone silent. */
     public boolean isAnswered() {
         return ready && settled;
+    }
+
+    /**
+     * Returns the last contact with a leader, which only a client with standing bookings tracks.
+     */
+    public LeaderContact leaderContact() {
+        return client.leaderContact();
     }
 
     /** Returns the number of calls so far, which may be slightly out of date. */

@@ -6,6 +6,7 @@ import io.berth.client.protocol.ClientCounters;
 import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.LeaderContact;
 import io.berth.client.protocol.Placement;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClientDriver;
@@ -344,6 +345,10 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.highestTerm();
     }
 
+    LeaderContact leaderContact() {
+        return protocol.leaderContact();
+    }
+
     public ClientCounters counters() {
         return protocol.counters();
     }
@@ -480,7 +485,7 @@ public final class InvokeClient implements AutoCloseable {
                 final DirectBuffer message, final int length, final boolean isQuestion) {
             hasOffered = true;
             final boolean sent = link.offer(message, 0, length);
-            if (sent && isQuestion) {
+            if (isQuestion && (sent || ctx.settings().standingBookings())) {
                 silence.asked(nowNs);
             }
             return sent;

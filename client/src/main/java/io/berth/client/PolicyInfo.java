@@ -8,13 +8,15 @@ package io.berth.client;
  * @param storage null below feature level 2.
  * @param lease null below feature level 2.
  * @param maxPayloadLength the payload limit in bytes; null below feature level 2.
+ * @param outageNs the value set by {@link AdminClient#setOutage}; null below feature level 4.
  */
 public record PolicyInfo(
         PolicySettings settings,
         long evacuatedZones,
         StorageSettings storage,
         Lease lease,
-        Integer maxPayloadLength) {
+        Integer maxPayloadLength,
+        Long outageNs) {
     /**
      * How long a worker keeps starting runs after it loses contact with the leader.
      *
@@ -22,6 +24,16 @@ public record PolicyInfo(
      * @param shortestNs the initial lease, which workers without bookings always use.
      */
     public record Lease(long leaseNs, long shortestNs) {}
+
+    /** Creates the policy of a cluster below feature level 4. */
+    public PolicyInfo(
+            final PolicySettings settings,
+            final long evacuatedZones,
+            final StorageSettings storage,
+            final Lease lease,
+            final Integer maxPayloadLength) {
+        this(settings, evacuatedZones, storage, lease, maxPayloadLength, null);
+    }
 
     /** Creates the policy of a cluster below feature level 2. */
     public PolicyInfo(final PolicySettings settings, final long evacuatedZones) {

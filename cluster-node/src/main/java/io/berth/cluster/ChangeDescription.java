@@ -19,6 +19,7 @@ import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetFeatureLevelDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
 import io.berth.schemas.protocol.SetMaxPayloadDecoder;
+import io.berth.schemas.protocol.SetOutageDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
@@ -209,6 +210,8 @@ final class ChangeDescription {
             case SetPolicyDecoder.TEMPLATE_ID -> policy(as(new SetPolicyDecoder()));
             case SetLeaseDecoder.TEMPLATE_ID ->
                     addMs("leaseMs", as(new SetLeaseDecoder()).leaseNs());
+            case SetOutageDecoder.TEMPLATE_ID ->
+                    addMs("outageMs", as(new SetOutageDecoder()).outageNs());
             case SetMaxPayloadDecoder.TEMPLATE_ID ->
                     add("maxPayloadBytes", as(new SetMaxPayloadDecoder()).maxPayloadLength());
             case SetStoragePolicyDecoder.TEMPLATE_ID -> {

@@ -16,6 +16,7 @@ import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetFeatureLevelDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
 import io.berth.schemas.protocol.SetMaxPayloadDecoder;
+import io.berth.schemas.protocol.SetOutageDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetStoragePolicyDecoder;
@@ -50,6 +51,7 @@ public final class Changes {
                     SetBookingsDecoder.TEMPLATE_ID,
                     SetPerSandboxDecoder.TEMPLATE_ID,
                     SetLeaseDecoder.TEMPLATE_ID,
+                    SetOutageDecoder.TEMPLATE_ID,
                     SetMaxPayloadDecoder.TEMPLATE_ID,
                     SetStoragePolicyDecoder.TEMPLATE_ID,
                     SetFeatureLevelDecoder.TEMPLATE_ID,

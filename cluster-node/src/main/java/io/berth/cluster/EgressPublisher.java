@@ -247,7 +247,13 @@ public final class EgressPublisher implements PlacementOutput {
         if (answer.preface() != null && reads(answer.sessionId, Preface.SINCE_VERSION)) {
             final int length = answer.preface().write(buffer, answer.correlationId);
             buffer.putLong(TERM_OFFSET, term, MessageHeaderEncoder.BYTE_ORDER);
-            outbox.send(answer.sessionId, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length);
+            final int version =
+                    (int) Math.min(answer.newestVersion(), peerVersions.get(answer.sessionId));
+            outbox.send(
+                    answer.sessionId,
+                    buffer,
+                    0,
+                    downgrade.to(version, buffer, MessageHeaderEncoder.ENCODED_LENGTH + length));
         }
     }
 

@@ -23,6 +23,7 @@ import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
 import io.berth.schemas.protocol.SetMaxPayloadDecoder;
+import io.berth.schemas.protocol.SetOutageDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetTenantDocumentDecoder;
 import io.berth.wire.StructureCheck;
@@ -177,6 +178,7 @@ public final class IngressAdapter {
                 || templateId == SetPerSandboxDecoder.TEMPLATE_ID
                 || templateId == HandoverDecoder.TEMPLATE_ID
                 || templateId == SetLeaseDecoder.TEMPLATE_ID
+                || templateId == SetOutageDecoder.TEMPLATE_ID
                 || templateId == SetMaxPayloadDecoder.TEMPLATE_ID
                 || templateId >= ChangeFunctionDecoder.TEMPLATE_ID
                         && templateId <= ListVersionsDecoder.TEMPLATE_ID

@@ -28,6 +28,7 @@ import io.berth.placement.message.OperatorRequests.RestoreZone;
 import io.berth.placement.message.OperatorRequests.SetBookings;
 import io.berth.placement.message.OperatorRequests.SetLease;
 import io.berth.placement.message.OperatorRequests.SetMaxPayload;
+import io.berth.placement.message.OperatorRequests.SetOutage;
 import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
@@ -71,6 +72,7 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SetBookingsDecoder;
 import io.berth.schemas.protocol.SetLeaseDecoder;
 import io.berth.schemas.protocol.SetMaxPayloadDecoder;
+import io.berth.schemas.protocol.SetOutageDecoder;
 import io.berth.schemas.protocol.SetPerSandboxDecoder;
 import io.berth.schemas.protocol.SetPolicyDecoder;
 import io.berth.schemas.protocol.SetTenantDecoder;
@@ -119,6 +121,7 @@ final class OperatorDecoder extends IngressDecoder {
             case SetPerSandboxDecoder.TEMPLATE_ID -> read(of(new SetPerSandboxDecoder()));
             case SetMaxPayloadDecoder.TEMPLATE_ID -> read(of(new SetMaxPayloadDecoder()));
             case SetLeaseDecoder.TEMPLATE_ID -> read(of(new SetLeaseDecoder()));
+            case SetOutageDecoder.TEMPLATE_ID -> read(of(new SetOutageDecoder()));
             case ListHeldCallsDecoder.TEMPLATE_ID -> read(of(new ListHeldCallsDecoder()));
             case ChangeFunctionDecoder.TEMPLATE_ID -> read(of(new ChangeFunctionDecoder()));
             case DeployFunctionDecoder.TEMPLATE_ID -> read(of(new DeployFunctionDecoder()));
@@ -313,6 +316,10 @@ final class OperatorDecoder extends IngressDecoder {
 
     private SetLease read(final SetLeaseDecoder m) {
         return new SetLease(session, m.correlationId(), m.leaseNs());
+    }
+
+    private SetOutage read(final SetOutageDecoder m) {
+        return new SetOutage(session, m.correlationId(), m.outageNs());
     }
 
     private ListHeldCalls read(final ListHeldCallsDecoder m) {

@@ -64,6 +64,7 @@ public final class PlacementClusteredService implements ClusteredService {
     private EgressPublisher publisher;
     private CallHolder holder;
     private DemandAdapter demand;
+    private LeaderPulses pulses;
     private AccessControl access;
     private SessionRoster roster;
     private StoragePolicyAdapter storagePolicy;
@@ -144,6 +145,7 @@ public final class PlacementClusteredService implements ClusteredService {
         heart = heartFactory.apply(publisher);
         journal = heart.keepJournal();
         demand = new DemandAdapter(journal.showDemand(DemandBoard::new), sessions, this::mayCall);
+        pulses = new LeaderPulses(publisher, journal::directory);
         nodeMessages =
                 new NodeMessages(
                         publisher,
@@ -210,7 +212,8 @@ public final class PlacementClusteredService implements ClusteredService {
         final long sessionId = session == null ? 0 : session.id();
         try {
             final boolean isLeftOut = isLeftOut();
-            if (Changes.isChange(buffer, offset, length)) {
+            final boolean isChange = Changes.isChange(buffer, offset, length);
+            if (isChange) {
                 storage.durability().onChange(cluster.logPosition());
                 window.changes().onChange();
             }
@@ -223,6 +226,9 @@ public final class PlacementClusteredService implements ClusteredService {
                 onLeftOut();
             } else if (access.passes(timestamp, sessionId, buffer, offset, length)) {
                 onMessage(timestamp, sessionId, buffer, offset, length);
+                if (isChange) {
+                    pulses.onChange();
+                }
             }
             settle();
         } catch (final Throwable failure) {
@@ -239,6 +245,7 @@ public final class PlacementClusteredService implements ClusteredService {
         if (demand.accepts(buffer, offset, length, heart.featureLevel())) {
             heart.commands().nodeMessage(timestamp, sessionId, DemandDecoder.TEMPLATE_ID);
             demand.onDemand(sessionId, buffer, offset);
+            pulses.onDemand(sessionId, buffer, offset);
             return;
         }
         final int templateId =

@@ -340,7 +340,8 @@ public final class DemandBoard implements DemandView {
                         Math.max(
                                 core.limits.grantable(function)
                                         + held
-                                        + core.limits.ending(function),
+                                        + core.limits.ending(function)
+                                        + state.standing.recallableFor(function),
                                 allowed / rivals));
         long claimed = 0;
         int claimants = 1;

@@ -18,6 +18,7 @@ import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.InvocationState;
+import io.berth.wire.InvokeFlags;
 import io.berth.wire.SplitMix;
 
 /**
@@ -87,12 +88,14 @@ public final class Bookings {
     /** Makes a placement a booking if the function and worker allow it; returns true if so. */
     boolean book(final int invocation, final int sandbox) {
         final int function = invocations.get(invocation, InvocationTable.FUNCTION);
+        final int worker = sandboxes.get(sandbox, SandboxTable.WORKER);
+        final int flags = invocations.get(invocation, InvocationTable.FLAGS);
         final boolean isBooking =
                 areAllowed(function)
-                        && workers.get(
-                                        sandboxes.get(sandbox, SandboxTable.WORKER),
-                                        WorkerTable.TAKES_BOOKINGS)
-                                == 1;
+                        && workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 1
+                        && ((flags & InvokeFlags.MAY_STAND) != 0
+                                        && core.standing.grant(invocation, function, worker)
+                                || (flags & InvokeFlags.MAY_BOOK) != 0);
         if (isBooking) {
             invocations.set(invocation, InvocationTable.BOOKING, InvocationTable.UNHEARD);
             invocations.set(
@@ -115,6 +118,8 @@ public final class Bookings {
             invocations.set(invocation, InvocationTable.LAST_RUN, 0);
             invocations.set(invocation, InvocationTable.SPILLED, 0);
             invocations.set(invocation, InvocationTable.RENEWALS, 0);
+            invocations.set(invocation, InvocationTable.STANDING, 0);
+            invocations.set(invocation, InvocationTable.USED_AT_NS, 0);
             open.setRunning(invocation, false);
             open.grantedChanged(invocation, -1);
         }
@@ -171,7 +176,7 @@ public final class Bookings {
         if (use.runs > 0) {
             final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
             core.functionService.runsTook(function, use.runs, use.busyNs);
-            core.keepAlive.ranUnderBooking(function);
+            core.keepAlive.ranUnderBooking(function, core.standing.used(booking, use.busyNs));
             core.observer.ran(sandbox, booking, use.runs, use.busyNs);
             sandboxes.set(
                     sandbox,
@@ -194,6 +199,7 @@ public final class Bookings {
         final long ageNs = state.nowNs() - invocations.get(booking, InvocationTable.GRANTED_AT_NS);
         if (ageNs >= (renewals + 1) * periodNs
                 && renewals < MAX_RENEWALS
+                && !invocations.isLasting(booking)
                 && state.level.isAtLeast(3)
                 && core.steps.areLeft()
                 && !isToEnd(booking)
@@ -228,6 +234,12 @@ public final class Bookings {
         final int before = invocations.get(booking, InvocationTable.LAST_RUN);
         if (lastRun > before && lastRun <= Integer.MAX_VALUE) {
             invocations.set(booking, InvocationTable.LAST_RUN, (int) lastRun);
+            if (invocations.isUncalled(booking)) {
+                // No grant has counted the first run of this booking.
+                invocations.set(booking, InvocationTable.STANDING, InvocationTable.LASTING);
+                state.cell.add(ClusterTable.WARM_PLACEMENTS, 1);
+                core.observer.bookedRuns(1, 0, 0);
+            }
             if (invocations.get(booking, InvocationTable.SPILLED) == 1) {
                 state.functions.add(
                         invocations.get(booking, InvocationTable.FUNCTION),
@@ -241,7 +253,7 @@ public final class Bookings {
     private void heardOf(final int invocation) {
         if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.UNHEARD) {
             invocations.set(invocation, InvocationTable.BOOKING, InvocationTable.HEARD);
-            if (!isToEnd(invocation)) {
+            if (!isToEnd(invocation) && !invocations.isLasting(invocation)) {
                 state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);
             }
         }
@@ -249,7 +261,9 @@ public final class Bookings {
 
     /** Restores the normal deadline of a booking whose recall was withdrawn. */
     void goesOn(final int invocation) {
-        if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.HEARD) {
+        if (invocations.isLasting(invocation)) {
+            core.standing.scheduleCheck(invocation);
+        } else if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.HEARD) {
             state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);
         } else {
             state.deadlines.set(

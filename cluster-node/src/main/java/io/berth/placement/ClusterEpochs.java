@@ -156,6 +156,7 @@ public final class ClusterEpochs {
         cell.set(ClusterTable.HIGHEST_TOKEN_SHOWN, 0);
         cell.set(ClusterTable.HIGHEST_EPOCH_SHOWN, 0);
         cell.set(ClusterTable.RAISE_CURSOR, 0);
+        core.outages.onHistoryLost(settleNs);
     }
 
     /** Drops the next batch of clients and workers of the previous epoch. */

@@ -39,14 +39,12 @@ public final class ConcurrencyLimits {
                 >= tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)) {
             return RejectReason.TENANT_CONCURRENCY;
         }
-        if (isReserved(function)) {
-            return held(function) >= functions.get(function, FunctionTable.RESERVED_CONCURRENCY)
-                    ? RejectReason.FUNCTION_CONCURRENCY
-                    : RejectReason.NONE;
+        if (ofFunction(function) > 0) {
+            return RejectReason.NONE;
         }
-        return unreservedInFlight(tenant) >= unreservedLimit(tenant)
-                ? RejectReason.UNRESERVED_CONCURRENCY
-                : RejectReason.NONE;
+        return isReserved(function)
+                ? RejectReason.FUNCTION_CONCURRENCY
+                : RejectReason.UNRESERVED_CONCURRENCY;
     }
 
     /**
@@ -96,8 +94,7 @@ public final class ConcurrencyLimits {
         if (!isReserved(function) || functions.sharesLimit(function)) {
             return Long.MAX_VALUE;
         }
-        final long left =
-                functions.get(function, FunctionTable.RESERVED_CONCURRENCY) - held(function);
+        final long left = ofFunction(function);
         return left > 0 ? left : 0;
     }
 
@@ -121,11 +118,30 @@ public final class ConcurrencyLimits {
     }
 
     private long ofFunction(final int function) {
-        if (isReserved(function)) {
-            return functions.get(function, FunctionTable.RESERVED_CONCURRENCY) - held(function);
-        }
-        final int tenant = functions.get(function, FunctionTable.TENANT);
-        return unreservedLimit(tenant) - unreservedInFlight(tenant);
+        final long held =
+                isReserved(function)
+                        ? held(function)
+                        : unreservedInFlight(functions.get(function, FunctionTable.TENANT));
+        return limitOf(function) - held - hidden(function);
+    }
+
+    /** Returns the function's reservation, or else the size of its tenant's unreserved pool. */
+    private long limitOf(final int function) {
+        return isReserved(function)
+                ? functions.get(function, FunctionTable.RESERVED_CONCURRENCY)
+                : unreservedLimit(functions.get(function, FunctionTable.TENANT));
+    }
+
+    /** Returns how many slots under the function's limit may be standing (rule 66). */
+    long mostStanding(final int function) {
+        return limitOf(function) / 2;
+    }
+
+    /** Returns how many standing slots a lost history may have granted besides the known ones. */
+    private long hidden(final int function) {
+        return state.cell.get(ClusterTable.HALVED) == 0
+                ? 0
+                : Math.max(0, mostStanding(function) - state.standing.underLimitOf(function));
     }
 
     // ---- lowered limits (rule 53)
@@ -169,10 +185,11 @@ public final class ConcurrencyLimits {
                 return tenants.get(
                         functions.get(function, FunctionTable.TENANT), TenantTable.IN_FLIGHT);
             case UNRESERVED_CONCURRENCY:
-                return unreservedInFlight(functions.get(function, FunctionTable.TENANT));
+                return unreservedInFlight(functions.get(function, FunctionTable.TENANT))
+                        + hidden(function);
             case FUNCTION_CONCURRENCY:
             case FUNCTION_DISABLED:
-                return held(function);
+                return held(function) + hidden(function);
             default:
                 return 0;
         }
@@ -236,8 +253,11 @@ public final class ConcurrencyLimits {
     /** Counts a slot of the function as granted ({@code by} is 1) or released (-1). */
     void changeInFlight(final int function, final int by) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
-        final int before = functions.get(function, FunctionTable.IN_FLIGHT);
-        functions.set(function, FunctionTable.IN_FLIGHT, before + by);
+        final int before =
+                state.standing.isEmpty()
+                        ? functions.get(function, FunctionTable.IN_FLIGHT)
+                        : functions.inUse(function);
+        functions.add(function, FunctionTable.IN_FLIGHT, by);
         if (before == 0 || before + by == 0) {
             state.cpu.functionActive(tenant, by);
         }
@@ -270,6 +290,7 @@ public final class ConcurrencyLimits {
                     sign * functions.get(function, FunctionTable.RESERVED_CONCURRENCY));
             tenants.add(tenant, TenantTable.RESERVED_IN_FLIGHT, sign * held(function));
             tenants.add(tenant, TenantTable.UNRESERVED_ENDING, -sign * ending(function));
+            state.standing.reserved(function, sign);
         }
     }
 

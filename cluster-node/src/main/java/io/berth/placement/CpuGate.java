@@ -146,7 +146,7 @@ final class CpuGate {
                         ONE,
                         state.cpu.fairShare(
                                 functions.get(function, FunctionTable.TENANT),
-                                functions.get(function, FunctionTable.IN_FLIGHT) > 0));
+                                functions.inUse(function) > 0));
         return (long) slots(function) * core.loads.share(function) >= times * fair;
     }
 

@@ -32,6 +32,7 @@ final class Deadlines {
     }
 
     void runDue() {
+        core.outages.poll();
         final DeadlineQueue queue = state.deadlines;
         while (core.steps.areLeft()) {
             final long due = queue.takeDue(state.nowNs());

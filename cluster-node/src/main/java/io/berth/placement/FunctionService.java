@@ -318,7 +318,7 @@ public final class FunctionService {
                 state.functionId(function),
                 settings(function),
                 functions.get(function, FunctionTable.VERSION),
-                functions.get(function, FunctionTable.IN_FLIGHT),
+                functions.inUse(function),
                 functions.get(function, FunctionTable.QUEUED),
                 functions.get(function, FunctionTable.IDLE),
                 functions.get(function, FunctionTable.BUSY),

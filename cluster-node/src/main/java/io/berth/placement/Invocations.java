@@ -5,7 +5,6 @@ import static io.berth.placement.state.InvocationTable.PLACED;
 import static io.berth.placement.state.InvocationTable.QUEUED;
 import static io.berth.placement.state.InvocationTable.WANTED_ENDED;
 import static io.berth.placement.state.RecordTable.NONE;
-import static io.berth.wire.InvokeFlags.MAY_BOOK;
 
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.state.ClientTable;
@@ -23,6 +22,7 @@ import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
+import io.berth.wire.InvokeFlags;
 import io.berth.wire.PayloadLimits;
 
 /** Drives the life cycle of an invocation: QUEUED, PLACED, then exactly one final state. */
@@ -53,7 +53,7 @@ final class Invocations {
         table.set(invocation, InvocationTable.ARRIVAL_NUMBER, nextArrival());
         table.set(invocation, InvocationTable.DEADLINE_AT_NS, state.nowNs() + request.deadlineNs);
         table.set(invocation, InvocationTable.PAYLOAD_LENGTH, request.payloadLength);
-        table.set(invocation, InvocationTable.FLAGS, request.flags);
+        table.set(invocation, InvocationTable.FLAGS, request.flags & ~InvokeFlags.IN_BACKGROUND);
         table.set(invocation, InvocationTable.PRIORITY, request.priority);
         table.set(invocation, InvocationTable.ZONE, request.zone);
         table.set(invocation, InvocationTable.STATE, InvocationState.NONE.value());
@@ -154,16 +154,21 @@ final class Invocations {
         final long expiryNs = state.nowNs() + state.settings.placementExpiryNs();
         final long deadlineNs = table.get(invocation, InvocationTable.DEADLINE_AT_NS);
         final boolean isBooking =
-                (table.get(invocation, InvocationTable.FLAGS) & MAY_BOOK) != 0
+                (table.get(invocation, InvocationTable.FLAGS) & InvokeFlags.TAKES_BOOKING) != 0
                         && core.bookings.book(invocation, sandbox);
         wakeAt(invocation, deadlineNs < expiryNs && !isBooking ? deadlineNs : expiryNs);
+        if (isBooking && table.isLasting(invocation)) {
+            core.standing.scheduleCheck(invocation);
+        }
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         final int worker = state.sandboxes.get(sandbox, SandboxTable.WORKER);
-        core.loads.granted(invocation, function, worker);
-        countPlacement(kind);
+        if (!table.isUncalled(invocation)) {
+            core.loads.granted(invocation, function, worker);
+            countPlacement(kind);
+        }
         core.observer.placed(invocation);
         core.responses.placed(invocation);
-        if (isHot) {
+        if (isHot && !table.isUncalled(invocation)) {
             core.rebalancer.granted(function, worker, table.get(invocation, InvocationTable.ZONE));
         }
     }
@@ -185,6 +190,8 @@ final class Invocations {
         final boolean isDetached = table.get(invocation, InvocationTable.CLIENT) == NONE;
         if (table.get(invocation, InvocationTable.CANCELLING) != 0 || isDetached) {
             finish(invocation, InvocationState.CANCELLED, 0);
+        } else if (core.standing.isSettled(invocation)) {
+            finishBooking(invocation, InvocationState.COMPLETED, 0);
         } else if (functions.get(function, FunctionTable.DELETED) == 1) {
             rejectDeleted(invocation);
         } else if (core.limits.isDisabled(function)) {
@@ -303,6 +310,8 @@ final class Invocations {
             }
         } else if (core.bookings.isToEnd(invocation)) {
             stopSandbox(invocation);
+        } else if (table.isLasting(invocation)) {
+            core.standing.check(invocation);
         } else if (table.get(invocation, InvocationTable.REVOKING) == 0) {
             revoke(invocation);
         } else {

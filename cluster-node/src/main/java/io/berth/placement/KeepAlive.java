@@ -75,13 +75,14 @@ final class KeepAlive {
         }
     }
 
-    /** Records one zero idle time for a batch of booked runs, if no other call is in flight. */
-    void ranUnderBooking(final int function) {
+    /** Records one idle time for a batch of booked runs, if no other call is in flight. */
+    void ranUnderBooking(final int function, final long idleNs) {
         if (isBy(KeepAlivePolicy.HISTOGRAM)
-                && functions.get(function, FunctionTable.IN_FLIGHT) == 1) {
+                && functions.get(function, FunctionTable.IN_FLIGHT) > 0
+                && functions.inUse(function) <= 1) {
             final int histogram = histogramOf(function);
             if (histogram != NONE) {
-                histograms.add(histogram, 0);
+                histograms.add(histogram, idleNs);
             }
         }
     }
@@ -159,8 +160,32 @@ final class KeepAlive {
         return stopsUntilExpected(sandbox) || untilNs(sandbox) <= state.nowNs();
     }
 
+    /** Counts the time for which a lasting booking was unused as idle time of its sandbox. */
+    void wasUnusedSince(final int sandbox, final long sinceNs) {
+        if (sinceNs < 0
+                || !sandboxes.isLive(sandbox)
+                || sandboxes.get(sandbox, SandboxTable.STATE) != SandboxTable.IDLE) {
+            return;
+        }
+        if (isLast(sandbox)) {
+            functions.set(
+                    sandboxes.get(sandbox, SandboxTable.FUNCTION),
+                    FunctionTable.IDLE_SINCE_NS,
+                    sinceNs);
+        }
+        if (untilNs(sandbox, sinceNs) <= state.nowNs()) {
+            core.sandboxes.stop(sandbox);
+        } else {
+            core.sandboxes.retime(sandbox);
+        }
+    }
+
     /** Returns the time until which the idle sandbox is kept, or {@link Long#MAX_VALUE}. */
     private long untilNs(final int sandbox) {
+        return untilNs(sandbox, sandboxes.get(sandbox, SandboxTable.SINCE_NS));
+    }
+
+    private long untilNs(final int sandbox, final long sinceNs) {
         final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
         if (!core.sandboxes.isStale(sandbox)) {
             final boolean isReplacedFirst =
@@ -174,8 +199,7 @@ final class KeepAlive {
                 return endNs(function);
             }
         }
-        return sandboxes.get(sandbox, SandboxTable.SINCE_NS)
-                + functions.get(function, FunctionTable.KEEP_ALIVE_NS);
+        return sinceNs + functions.get(function, FunctionTable.KEEP_ALIVE_NS);
     }
 
     /** Returns when to check the idle sandbox again: at expiry, or earlier for policy changes. */

@@ -20,7 +20,7 @@ public final class Leases {
     private static final long RENEW_NS = 250_000_000L;
 
     /** The grace grows by 1/64 of the extension to cover slow clocks; rule 24 assumes 1 %. */
-    private static final int SLOW_CLOCK = 64;
+    static final int SLOW_CLOCK = 64;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -52,7 +52,10 @@ public final class Leases {
     Preface.OfPolicy describe() {
         return state.level.isAtLeast(2)
                 ? new Preface.OfPolicy(
-                        leaseNs(), state.settings.leaseNs(), state.settings.maxPayloadLength())
+                        leaseNs(),
+                        state.settings.leaseNs(),
+                        state.settings.maxPayloadLength(),
+                        core.outages.outageNs())
                 : null;
     }
 

@@ -424,7 +424,7 @@ public final class Operators {
                 tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT),
                 tenants.get(tenant, TenantTable.WEIGHT),
                 tenants.get(tenant, TenantTable.MAX_QUEUED),
-                tenants.get(tenant, TenantTable.IN_FLIGHT),
+                tenants.inUse(tenant),
                 tenants.get(tenant, TenantTable.QUEUED),
                 tenants.get(tenant, TenantTable.RESERVED),
                 tenants.get(tenant, TenantTable.IN_FLIGHT)
@@ -480,7 +480,7 @@ public final class Operators {
                 fleet.sandboxes(SandboxState.STOPPING),
                 fleet.sandboxes(SandboxState.LOST) + fleet.sandboxes(SandboxState.STUCK),
                 cell.get(ClusterTable.QUEUED),
-                cell.get(ClusterTable.IN_FLIGHT),
+                state.standing.inUse(),
                 cell.get(ClusterTable.WARM_PLACEMENTS),
                 cell.get(ClusterTable.COLD_PLACEMENTS),
                 cell.get(ClusterTable.QUEUED_PLACEMENTS),

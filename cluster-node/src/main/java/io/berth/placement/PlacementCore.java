@@ -57,6 +57,8 @@ public final class PlacementCore {
     public final HandoverRules handovers = new HandoverRules(this);
     final FairShares shares = new FairShares(this);
     final MemoryQuotas quotas = new MemoryQuotas(this);
+    public final OutagePolicy outages = new OutagePolicy(this);
+    final StandingBookings standing = new StandingBookings(this);
     public PlacementObserver observer = PlacementObserver.NONE;
 
     PlacementCore(

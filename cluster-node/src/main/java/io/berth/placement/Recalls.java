@@ -4,7 +4,6 @@ import static io.berth.placement.state.InvocationTable.QUEUED;
 import static io.berth.placement.state.InvocationTable.RECALLED;
 import static io.berth.placement.state.InvocationTable.RUNS;
 import static io.berth.placement.state.RecordTable.NONE;
-import static io.berth.wire.InvokeFlags.MAY_BOOK;
 
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
@@ -16,6 +15,7 @@ import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.wire.InvokeFlags;
 
 /**
  * Recalls bookings (clients' leases on concurrency slots) when other calls wait for their capacity
@@ -92,7 +92,9 @@ final class Recalls {
             while (waiting != NONE && looked < MAX_WAITING && recalled < MAX_AT_ONCE) {
                 // A call may recall its own client's bookings only if it cannot use a booking.
                 final boolean mayBook =
-                        (invocations.get(waiting, InvocationTable.FLAGS) & MAY_BOOK) != 0;
+                        (invocations.get(waiting, InvocationTable.FLAGS)
+                                        & InvokeFlags.TAKES_BOOKING)
+                                != 0;
                 final int seekers =
                         2 * invocations.get(waiting, InvocationTable.CLIENT) + (mayBook ? 1 : 0);
                 if (seekers != inVain && isSearching(waiting)) {
@@ -202,7 +204,7 @@ final class Recalls {
     private void seek(final int ofClient, final int ofFunction, final int flags) {
         client = ofClient;
         function = ofFunction;
-        isBooker = (flags & MAY_BOOK) != 0;
+        isBooker = (flags & InvokeFlags.TAKES_BOOKING) != 0;
         seeker = NONE;
         share = open.share(ofClient, ofFunction);
     }
@@ -260,10 +262,11 @@ final class Recalls {
                             !sandboxes.isShared(sandbox) && !core.provisioned.isHeld(sandbox);
                     default -> true;
                 };
-        return isEnough && givesWay(booking);
+        return isEnough && givesWay(booking, limit != RejectReason.NONE);
     }
 
-    private boolean givesWay(final int booking) {
+    /** {@code isNeeded} means that the call cannot have a new sandbox instead. */
+    private boolean givesWay(final int booking, final boolean isNeeded) {
         if (invocations.get(booking, InvocationTable.RECALL) != 0
                 || !state.isConnected(workerOf(booking))) {
             return false;
@@ -273,7 +276,9 @@ final class Recalls {
         }
         // Do not count a booking already recalled for this call: only one of them will end.
         final int going = seeker != NONE && open.isAnotherToGo(seeker, booking) ? 1 : 0;
-        return share == 0 || open.share(booking) + going > share + 1;
+        return share == 0
+                || open.share(booking) + going > share + 1
+                || isNeeded && core.standing.rests(booking);
     }
 
     private boolean isOf(final int booking, final int ofClient, final int ofFunction) {
@@ -322,7 +327,7 @@ final class Recalls {
                     && !core.provisioned.isHeld(sandbox)
                     && !(sparesKept && core.shares.isKept(sandbox, function))
                     && (oldest == NONE || isOlder(booking, oldest))
-                    && givesWay(booking)) {
+                    && givesWay(booking, true)) {
                 oldest = booking;
             }
             sandbox = state.workerSandboxes.next(sandbox);

@@ -62,6 +62,8 @@ public final class RequestHandler {
                         && Limits.isDuration(request.deadlineNs)
                         && Limits.isIn(request.payloadLength, 0, 0xFFFF_FFFFL)
                         && Limits.isIn(request.flags, 0, InvokeFlags.known(state.level.inForce()))
+                        && (request.flags & (InvokeFlags.IN_BACKGROUND | InvokeFlags.MAY_STAND))
+                                != InvokeFlags.IN_BACKGROUND
                         && Limits.isIn(request.priority, 0, MAX_PRIORITY)
                         && Limits.isIn(request.zone, 0, MAX_ZONE_BYTE);
         if (!isInRange) {
@@ -73,6 +75,9 @@ public final class RequestHandler {
             refuse(client, requestSlot, sequence, RejectReason.STALE_SEQUENCE);
         } else if (sequence == slots.get(slot, RequestSlotTable.SEQUENCE)) {
             repeat(client, slot, request);
+        } else if ((request.flags & InvokeFlags.IN_BACKGROUND) != 0) {
+            take(slot, request);
+            core.standing.replace(client, slot, request);
         } else {
             take(slot, request);
             admit(client, slot, request);

@@ -147,13 +147,21 @@ final class ResponseCache {
             final long allowed,
             final RejectReason cause) {
         core.observer.refused(client, slot, reason, cause, inUse, allowed);
-        slots.set(slot, RequestSlotTable.STATE, InvocationState.REJECTED.value());
-        slots.set(slot, RequestSlotTable.INVOCATION, NONE);
-        slots.set(slot, RequestSlotTable.REASON, reason.value() | (cause.value() << CAUSE_SHIFT));
-        slots.set(slot, RequestSlotTable.RETRY_AFTER_NS, retryAfterNs);
-        slots.set(slot, RequestSlotTable.ANSWER_ID, ownerId);
-        slots.set(slot, RequestSlotTable.ANSWER_TOKEN, (inUse << HALF) | (allowed & LOWER_HALF));
         state.cell.add(ClusterTable.REJECTED, 1);
+        store(slot, ownerId, (inUse << HALF) | (allowed & LOWER_HALF), InvocationState.REJECTED);
+        sendRejection(client, slot, reason.value() | (cause.value() << CAUSE_SHIFT), retryAfterNs);
+    }
+
+    /** Rejects a request without a call, which no statistic counts. */
+    void decline(final int client, final int slot, final long retryAfterNs) {
+        store(slot, 0, 0, InvocationState.REJECTED);
+        sendRejection(client, slot, RejectReason.NO_CAPACITY.value(), retryAfterNs);
+    }
+
+    private void sendRejection(
+            final int client, final int slot, final int reasons, final long retryAfterNs) {
+        slots.set(slot, RequestSlotTable.REASON, reasons);
+        slots.set(slot, RequestSlotTable.RETRY_AFTER_NS, retryAfterNs);
         if (hasSession(client)) {
             rejectedAsStored(client, slot - state.clients.get(client, ClientTable.SLOT_BASE), slot);
         }
@@ -220,6 +228,7 @@ final class ResponseCache {
         placed.payloadLength =
                 core.bookings.isBooking(invocation)
                         ? BookingMark.of(Bookings.durationNs(placed.token))
+                                | core.standing.markOf(invocation)
                         : invocations.get(invocation, InvocationTable.PAYLOAD_LENGTH);
         placed.cellEpoch = state.cellEpoch();
         placed.kind = PlacementKind.get((short) invocations.get(invocation, InvocationTable.KIND));

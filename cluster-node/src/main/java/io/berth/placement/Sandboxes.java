@@ -191,8 +191,10 @@ public final class Sandboxes {
     /** Grants the invocation a slot in the sandbox and returns that slot. */
     int grant(final int sandbox, final int invocation, final long token) {
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
-        core.keepAlive.beforeGrant(function, invocation);
-        core.provisioned.beforeGrant(function);
+        if (!state.invocations.isUncalled(invocation)) {
+            core.keepAlive.beforeGrant(function, invocation);
+            core.provisioned.beforeGrant(function);
+        }
         if (table.get(sandbox, SandboxTable.HELD) == 0) {
             changeState(sandbox, BUSY);
             workers.add(table.get(sandbox, SandboxTable.WORKER), WorkerTable.BUSY, 1);
@@ -215,6 +217,7 @@ public final class Sandboxes {
         final int sandbox = Slots.sandboxOf(slot);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         core.loads.released(slot);
+        state.standing.remove(slot);
         state.slots.free(slot);
         if (table.get(sandbox, SandboxTable.HELD) == 0) {
             workers.add(table.get(sandbox, SandboxTable.WORKER), WorkerTable.BUSY, -1);
@@ -270,6 +273,7 @@ public final class Sandboxes {
     void becomeLost(final int sandbox) {
         core.observer.goes(sandbox);
         changeState(sandbox, LOST);
+        core.outages.strand(sandbox);
         wakeAt(
                 sandbox,
                 state.nowNs()
@@ -347,12 +351,22 @@ public final class Sandboxes {
         } else if (current == BUSY && table.get(sandbox, SandboxTable.RETIRING) == 1) {
             stop(sandbox);
         } else if (current == LOST) {
-            for (int slot = state.slots.first(sandbox);
-                    slot != NONE;
-                    slot = state.slots.next(slot)) {
+            releaseLost(sandbox);
+        }
+    }
+
+    /** Releases the slots of a lost sandbox in which nothing can run any more. */
+    private void releaseLost(final int sandbox) {
+        final long strandedUntilNs = core.outages.strandedUntilNs(sandbox);
+        for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
+            if (!state.slots.isStanding(slot) || state.nowNs() >= strandedUntilNs) {
                 releaseSlot(slot);
             }
+        }
+        if (table.get(sandbox, SandboxTable.HELD) == 0) {
             remove(sandbox);
+        } else {
+            wakeAt(sandbox, strandedUntilNs);
         }
     }
 

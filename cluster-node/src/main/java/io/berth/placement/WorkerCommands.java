@@ -196,7 +196,7 @@ public final class WorkerCommands {
             case RECALL:
                 recall.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);
                 recall.token = table.get(command, CommandTable.TOKEN);
-                recall.turnNs = core.recalls.turnNs(sandboxOf(command));
+                recall.turnNs = turnNs(sandboxOf(command), recall.token);
                 return recall;
             case KEEP:
                 keep.sandboxSlot = table.get(command, CommandTable.SANDBOX_SLOT);
@@ -205,6 +205,13 @@ public final class WorkerCommands {
             default:
                 return stop;
         }
+    }
+
+    /** A negative turn tells the worker not to wait for a first run, because none is on its way. */
+    private long turnNs(final int sandbox, final long token) {
+        return sandbox != NONE && core.standing.isSettled(state.slots.holderOf(sandbox, token))
+                ? -1
+                : core.recalls.turnNs(sandbox);
     }
 
     private StartSandbox startOf(final int sandbox) {

@@ -178,6 +178,7 @@ public final class WorkerEventHandler {
     private boolean bookingEnded(final int slot, final long lastRun, final boolean isTimedOut) {
         final int sandbox = Slots.sandboxOf(slot);
         final int waiting = core.recalls.servedBy(slot);
+        final long unusedSinceNs = core.standing.unusedSinceNs(state.slots.holder(slot), lastRun);
         if (!core.bookings.ended(slot, lastRun, isTimedOut)) {
             return false;
         }
@@ -185,6 +186,7 @@ public final class WorkerEventHandler {
             core.shared.retire(sandbox);
         } else {
             serveAgain(sandbox);
+            core.keepAlive.wasUnusedSince(sandbox, unusedSinceNs);
         }
         serveLater(waiting, sandbox);
         return true;
@@ -223,11 +225,13 @@ public final class WorkerEventHandler {
         final int sandbox = Slots.sandboxOf(slot);
         final int invocation = state.slots.holder(slot);
         final int waiting = core.recalls.servedBy(slot);
+        final long unusedSinceNs = core.standing.unusedSinceNs(invocation, 0);
         core.sandboxes.releaseSlot(slot);
         if (invocation != NONE) {
             core.invocations.returned(invocation);
         }
         serveAgain(sandbox);
+        core.keepAlive.wasUnusedSince(sandbox, unusedSinceNs);
         serveLater(waiting, sandbox);
         return true;
     }

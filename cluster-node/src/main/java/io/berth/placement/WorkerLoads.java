@@ -172,6 +172,7 @@ public final class WorkerLoads {
     /** Returns false only if a BookingUse report has shown the booking to be idle. */
     private boolean mayBeRunning(final int booking) {
         return invocations.get(booking, InvocationTable.LAST_RUN) == 0
+                        && !invocations.isUncalled(booking)
                 || invocations.get(booking, InvocationTable.RUNNING) == 1;
     }
 

@@ -337,6 +337,7 @@ public final class WorkerSessions {
     public void acknowledge(final int worker, final long pulseNumber) {
         ack.lastEventApplied = workers.get(worker, WorkerTable.LAST_EVENT_APPLIED);
         ack.pulseNumber = pulseNumber;
+        ack.outageNs = core.outages.outageNs();
         send(ack, worker);
         core.leases.renew(worker, pulseNumber);
     }

@@ -1,10 +1,16 @@
 package io.berth.wire;
 
 /**
- * Encodes a booking in the {@code payloadLength} field of Placed and Run: the top bit is set, and
- * the other bits hold the booking's maximum duration in milliseconds.
+ * Encodes a booking in the {@code payloadLength} field of Placed and Run: the top bit is set, the
+ * next two tell its kind, and the others hold its maximum duration in milliseconds.
  */
 public final class BookingMark {
+    /** Marks a standing booking, which serves without a leader (rule 66). */
+    public static final long STANDING = 1L << 30;
+
+    /** Marks a standing booking that only the balancer ends, however idle or old it is. */
+    public static final long LASTING = 1L << 29;
+
     private static final long MARK = 1L << 31;
     private static final long NS_OF_MS = 1_000_000L;
 
@@ -24,9 +30,17 @@ public final class BookingMark {
         return (payloadLength & MARK) != 0;
     }
 
+    public static boolean isStanding(final long payloadLength) {
+        return isBooking(payloadLength) && (payloadLength & STANDING) != 0;
+    }
+
+    public static boolean isLasting(final long payloadLength) {
+        return isBooking(payloadLength) && (payloadLength & LASTING) != 0;
+    }
+
     /** Returns the booking's maximum duration. */
     public static long durationNs(final long payloadLength) {
-        return (payloadLength & MARK - 1) * NS_OF_MS;
+        return (payloadLength & LASTING - 1) * NS_OF_MS;
     }
 
     /**

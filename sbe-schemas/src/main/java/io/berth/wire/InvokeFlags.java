@@ -12,6 +12,12 @@ public final class InvokeFlags {
     public static final int HOLDS_CALLS = InvokeFlagsEncoder.holdsCalls((short) 0, true);
     public static final int FOLLOWS_ADVICE = InvokeFlagsEncoder.followsAdvice((short) 0, true);
 
+    public static final int MAY_STAND = InvokeFlagsEncoder.mayStand((short) 0, true);
+    public static final int IN_BACKGROUND = InvokeFlagsEncoder.inBackground((short) 0, true);
+
+    /** Either flag shows that the request's call can run under a booking. */
+    public static final int TAKES_BOOKING = MAY_BOOK | MAY_STAND;
+
     private static final int FIRST_FLAGS = MAY_WAIT | SAFE_TO_REPEAT | PREVIOUS_ENDED;
     private static final int SECOND_FLAGS = FIRST_FLAGS | MAY_BOOK | OUTLIVES_CLIENT;
 
@@ -24,6 +30,6 @@ public final class InvokeFlags {
         }
         return SECOND_FLAGS
                 | (featureLevel < 3 ? 0 : HOLDS_CALLS)
-                | (featureLevel < 4 ? 0 : FOLLOWS_ADVICE);
+                | (featureLevel < 4 ? 0 : FOLLOWS_ADVICE | MAY_STAND | IN_BACKGROUND);
     }
 }

@@ -127,6 +127,7 @@ final class BookedRuns {
     /** Cancels an idle booking that its worker should have ended by now: the worker may be dead. */
     void onStillPlaced(final long nowNs, final RequestSlot slot) {
         if (slot.phase() == Phase.BOOKED
+                && !slot.isResting()
                 && nowNs - slot.idleSinceNs
                         >= BookingMark.idleLimitNs(slot.placement.sequence) + OVERDUE_NS) {
             sender.cancelOpen(nowNs, slot);
@@ -161,7 +162,10 @@ final class BookedRuns {
         slot.runsSent = 0;
         slot.runAtNs = Alarm.NEVER;
         // A worker ends a used booking itself, but does not know of an unused one.
-        slot.leaveToAny(slot.placement.sequence == 0 ? nowNs + UNUSED_NS : Alarm.NEVER);
+        slot.leaveToAny(
+                slot.placement.sequence == 0 && !slot.isResting()
+                        ? nowNs + UNUSED_NS
+                        : Alarm.NEVER);
         core.alarm.at(slot.call.deadlineAtNs);
         slot.line.addIdle(nowNs, slot);
         sender.armResync(nowNs, slot);

@@ -25,6 +25,9 @@ final class BookingPool {
     private final Long2ObjectHashMap<WorkerLoad> loads = new Long2ObjectHashMap<>();
     private int idle;
 
+    /** The payload limit that the leader's pulses name, or -1. */
+    int payloadLimit = -1;
+
     BookingPool(final ClientSettings settings) {
         isOn = settings.bookings();
         mostFunctions = settings.maxFunctions();
@@ -48,7 +51,11 @@ final class BookingPool {
         }
         if (known == null && lines.size() >= mostFunctions) {
             // A line with waiting calls must still receive its advice.
-            lines.values().removeIf(other -> other.backlog() == 0);
+            lines.values()
+                    .removeIf(
+                            other ->
+                                    other.backlog() == 0
+                                            && !(other.wantsStanding && other.window.inUse > 0));
         }
         final Line line = new Line(nowNs, call.functionId, call.request.zone());
         lines.put(call.functionId, line);
@@ -58,6 +65,12 @@ final class BookingPool {
     /** Returns the function's booking queue, or null. */
     Line find(final long functionId) {
         return lines.get(functionId);
+    }
+
+    /** Whether a booking that this client holds could run the call. */
+    boolean canServe(final long nowNs, final Call call) {
+        final Line line = lineOf(nowNs, call);
+        return line != null && line.window.inUse > line.window.unplaced && line.isForBooking(call);
     }
 
     /** Returns the load record that all bookings on this worker share. */
@@ -93,7 +106,7 @@ final class BookingPool {
      * is full. When the function has no free capacity, a single request covers all of them.
      */
     final class Line {
-        private final int zone;
+        final int zone;
 
         private final Call[] first = new Call[PRIORITIES];
         private final Call[] last = new Call[PRIORITIES];
@@ -108,6 +121,13 @@ final class BookingPool {
         long reportIntervalNs = DemandReports.SHORTEST_INTERVAL_NS;
         final Overload overload = new Overload();
         boolean awaitsTrim;
+
+        /** Whether the function has had a standing booking, and may get another. */
+        boolean wantsStanding;
+
+        /** Whether {@link StandingRequests} has listed the function. */
+        boolean lacksStanding;
+
         long noSuccessorBeforeNs = Long.MIN_VALUE;
 
         /** The CPU that one call needs, in millicores, as last reported. */
@@ -118,7 +138,7 @@ final class BookingPool {
 
         private RequestSlot lastUsed;
         private boolean isHot;
-        private long calledNs = Alarm.NEVER;
+        long calledNs = Alarm.NEVER;
 
         /** The longest payload that the cluster has accepted, in bytes. */
         int longestPayload = -1;
@@ -136,6 +156,10 @@ final class BookingPool {
         /** Returns by how much the running calls and those that may not wait exceed the limit. */
         long aboveLimit(final long nowNs) {
             return window.aboveLimit(nowNs, impatient.backlog());
+        }
+
+        boolean isBusy() {
+            return isHot || window.inUse > 1;
         }
 
         boolean hasHeld() {
@@ -197,11 +221,12 @@ final class BookingPool {
         }
 
         /**
-         * Whether the call may run under a booking. Only the cluster knows the payload limit, so a
-         * payload longer than any accepted so far needs its own request.
+         * Whether the call may run under a booking. Without the leader's pulses, a payload longer
+         * than any accepted so far needs its own request.
          */
         boolean isForBooking(final Call call) {
-            return call.request.payloadLength() <= longestPayload;
+            return call.request.payloadLength()
+                    <= (payloadLimit < 0 ? longestPayload : payloadLimit);
         }
 
         /** Removes a call that has been placed or is no longer waiting. */

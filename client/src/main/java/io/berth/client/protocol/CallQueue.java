@@ -9,6 +9,9 @@ final class CallQueue {
      */
     private static final long LONG_SCAN_INTERVAL_NS = 25_000_000L;
 
+    /** A worker that has not confirmed a run within this time is out of reach. */
+    private static final long SILENT_WORKER_NS = 5_000_000_000L;
+
     private final ClientCore core;
     private final RequestSender sender;
     private final CallCompleter completer;
@@ -238,8 +241,27 @@ final class CallQueue {
                 }
             } else if (call != null) {
                 core.alarm.at(Math.min(call.deadlineAtNs, slot.resultLimitNs));
+                pollBegin(nowNs, slot);
             }
             sender.poll(nowNs, slot);
+        }
+    }
+
+    /** Ends a call that has missed its begin timeout while no leader can say so. */
+    private void pollBegin(final long nowNs, final RequestSlot slot) {
+        final Call call = slot.call;
+        if (slot.isSpare() || slot.loggedEnd != null || slot.phase() == RequestSlot.Phase.RUNNING) {
+            return;
+        }
+        final boolean isSent = slot.phase() == RequestSlot.Phase.RUN_SENT;
+        if (nowNs < call.beginByNs) {
+            core.alarm.at(call.beginByNs);
+        } else if (isSent
+                ? core.session.isAway && nowNs - slot.runSentNs >= SILENT_WORKER_NS
+                : core.session.isUnanswered(nowNs)) {
+            endHere(nowNs, call, EndReason.UNAVAILABLE);
+        } else {
+            core.alarm.at(nowNs + core.settings.resendNs());
         }
     }
 

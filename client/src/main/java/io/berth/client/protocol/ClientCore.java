@@ -23,6 +23,8 @@ final class ClientCore {
     final Downloads downloads;
     final DemandReports reports = new DemandReports(this);
     final Pipelines pipelines = new Pipelines(this);
+    final LeaderWatch leader = new LeaderWatch(this);
+    final StandingRequests standing = new StandingRequests(this);
 
     /** The encoding buffer for messages to the cluster; send each before encoding the next. */
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer(BUFFER_LENGTH);
@@ -44,11 +46,14 @@ final class ClientCore {
     }
 
     long nextWakeNs() {
-        return session.state == ClientSession.State.CLOSED
-                ? alarm.earliestNs()
-                : Math.min(
-                        Math.min(alarm.earliestNs(), reports.nextWakeNs()),
-                        Math.min(uploads.nextWakeNs(), downloads.nextWakeNs()));
+        if (session.state == ClientSession.State.CLOSED) {
+            return alarm.earliestNs();
+        }
+        final long transfersNs = Math.min(uploads.nextWakeNs(), downloads.nextWakeNs());
+        final long standingNs = Math.min(leader.nextWakeNs(), standing.nextWakeNs());
+        return Math.min(
+                Math.min(alarm.earliestNs(), reports.nextWakeNs()),
+                Math.min(transfersNs, standingNs));
     }
 
     /** Lets the next held call of each kind try for a request, unless open requests cover it. */

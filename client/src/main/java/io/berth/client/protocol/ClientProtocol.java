@@ -10,6 +10,7 @@ import io.berth.schemas.protocol.FunctionResolvedDecoder;
 import io.berth.schemas.protocol.FunctionRouteDecoder;
 import io.berth.schemas.protocol.HelloRejectedDecoder;
 import io.berth.schemas.protocol.HoldCallsDecoder;
+import io.berth.schemas.protocol.LeaderPulseDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.NotKnownDecoder;
 import io.berth.schemas.protocol.PlacedDecoder;
@@ -132,6 +133,10 @@ public final class ClientProtocol {
                 return callId;
             }
         }
+        if (core.session.isAway && !(isKnown && core.bookings.canServe(nowNs, call))) {
+            completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.UNAVAILABLE);
+            return callId;
+        }
         if (hold.fromNs() >= call.beginByNs) {
             queue.endHeld(nowNs, call);
             return callId;
@@ -196,7 +201,7 @@ public final class ClientProtocol {
             if (core.session.isReady() && nowNs >= core.session.resyncAtNs) {
                 core.session.resyncAtNs = Alarm.NEVER;
                 sender.resyncAll(nowNs);
-                core.functions.forgetAliases(0);
+                names.doubtAliases(nowNs, 0);
             }
             names.poll(nowNs);
             queue.pollSlots(nowNs);
@@ -207,6 +212,7 @@ public final class ClientProtocol {
             work += sender.isStuck() ? 0 : 1;
         }
         work += core.downloads.poll(nowNs, queue) + core.uploads.poll(nowNs, queue);
+        work += core.leader.poll(nowNs) + core.standing.poll(nowNs, sender);
         return work + backlogs.poll(nowNs) + queue.startQueued(nowNs) + core.reports.poll(nowNs);
     }
 
@@ -260,6 +266,11 @@ public final class ClientProtocol {
     /** Returns why the leader has asked to hold back new calls, or NONE if it accepts them. */
     EndReason heldFor() {
         return hold.word().reason;
+    }
+
+    /** Returns the last contact with a leader. Any thread may call this. */
+    public LeaderContact leaderContact() {
+        return core.leader.contact;
     }
 
     public ClientCounters counters() {
@@ -383,6 +394,7 @@ public final class ClientProtocol {
                 backlogs.onAdvice(nowNs, advice.wrapAndApplyHeader(buffer, offset, header));
                 queue.startQueued(nowNs);
             }
+            case LeaderPulseDecoder.TEMPLATE_ID -> core.leader.onPulse(nowNs, header);
             case HoldCallsDecoder.TEMPLATE_ID ->
                     onHoldCalls(nowNs, holdCalls.wrapAndApplyHeader(buffer, offset, header));
             case ClientWelcomeDecoder.TEMPLATE_ID ->
@@ -437,7 +449,7 @@ public final class ClientProtocol {
             queue.dropClientId(nowNs);
         }
         core.session.onWelcome(message);
-        core.functions.forgetAliases(0);
+        names.doubtAliases(nowNs, 0);
         core.session.resyncAtNs = Alarm.NEVER;
         if (!sameClient) {
             core.slots.reset();

@@ -60,6 +60,12 @@ final class ClientSession {
     /** When the oldest request since the last response was sent, or NEVER. */
     private long unansweredSinceNs = Alarm.NEVER;
 
+    /** The pulses that were due since the leader's last message. */
+    int missedPulses;
+
+    /** Whether the leader has been silent for so long that only pulses are worth requesting. */
+    boolean isAway;
+
     ClientSession(final ClientCore core, final LongSupplier entropy) {
         this.core = core;
         this.entropy = entropy;
@@ -67,7 +73,7 @@ final class ClientSession {
     }
 
     boolean isReady() {
-        return state == State.READY;
+        return state == State.READY && !isAway;
     }
 
     /** Whether the cluster supports bookings. An older cluster rejects booking requests. */
@@ -175,6 +181,11 @@ final class ClientSession {
             askForGap(nowNs);
         }
         nextEgressNumber = Math.max(nextEgressNumber, egressNumber + 1);
+        missedPulses = 0;
+        if (isAway) {
+            isAway = false;
+            resyncAtNs = nowNs;
+        }
         unansweredSinceNs = Alarm.NEVER;
         return true;
     }
@@ -248,7 +259,7 @@ final class ClientSession {
     void arm(final Alarm alarm) {
         if (state == State.HELLO) {
             alarm.at(helloAtNs);
-        } else if (state == State.READY) {
+        } else if (isReady()) {
             alarm.at(resyncAtNs);
         }
     }

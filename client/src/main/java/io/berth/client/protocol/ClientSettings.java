@@ -26,6 +26,8 @@ import java.util.function.Consumer;
  *     their results. Streamed runs continue only under a booking.
  * @param pipelining whether, under a backlog, the next run of a booking may wait at its worker. If
  *     that worker dies, the outcome of such a run is unknown.
+ * @param standingBookings whether the client keeps a booking for each recently called function,
+ *     which serves while the cluster has no leader.
  */
 public record ClientSettings(
         int slotsWanted,
@@ -43,7 +45,8 @@ public record ClientSettings(
         long retryBaseNs,
         boolean bookings,
         boolean runsOutlive,
-        boolean pipelining) {
+        boolean pipelining,
+        boolean standingBookings) {
     private static final long MS = 1_000_000L;
 
     /** The maximum number of request slots of one client. */
@@ -98,7 +101,8 @@ public record ClientSettings(
                 retryBaseNs,
                 bookings,
                 runsOutlive,
-                true);
+                true,
+                false);
     }
 
     /** Creates settings with bookings enabled and {@code runsOutlive} off. */
@@ -202,5 +206,6 @@ public record ClientSettings(
         public boolean bookings = true;
         public boolean runsOutlive;
         public boolean pipelining = true;
+        public boolean standingBookings;
     }
 }

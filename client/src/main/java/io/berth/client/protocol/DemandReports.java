@@ -59,7 +59,8 @@ final class DemandReports {
                 slot.countedIn.reportIntervalNs = PAUSE_NS / 2;
             }
             slot.countedIn.meter.onResult(nowNs, slot.runSentNs, durationNs);
-            if (slot.booked) {
+            // A function with occasional calls and one slot needs no advice.
+            if (slot.booked && (!slot.mayStand || slot.countedIn.isBusy())) {
                 eventually(nowNs, slot.countedIn);
             }
         }

@@ -156,16 +156,4 @@ final class FunctionNames {
         entry.generation = entry.generation + 1 & 0x7FFF_FFFF;
         entry.askAtNs = Alarm.NEVER;
     }
-
-    /** Invalidates the aliases of this function, or of all functions if the id is 0. */
-    void forgetAliases(final long functionId) {
-        for (int i = 0; i < entries.size(); i++) {
-            final Entry entry = entries.get(i);
-            if (entry.resolved
-                    && entry.aliasOf != 0
-                    && (functionId == 0 || functionId == entry.aliasOf)) {
-                forget(entry);
-            }
-        }
-    }
 }

@@ -39,7 +39,7 @@ final class NameResolver {
     /** Routes a call by a resolved name, and refreshes a stale alias in the background. */
     void route(final long nowNs, final FunctionNames.Entry entry, final Call call) {
         entry.route(call);
-        if (nowNs >= entry.staleAtNs && entry.askAtNs == Alarm.NEVER) {
+        if (nowNs >= entry.staleAtNs && entry.askAtNs == Alarm.NEVER && !core.leader.hasPolicy()) {
             ask(nowNs, entry);
         }
     }
@@ -65,7 +65,7 @@ final class NameResolver {
         } else {
             changed.wrapAndApplyHeader(buffer, offset, header);
             if (core.session.accept(nowNs, changed.term(), changed.egressNumber())) {
-                core.functions.forgetAliases(changed.functionId());
+                doubtAliases(nowNs, changed.functionId());
             }
         }
         core.session.arm(core.alarm);
@@ -172,5 +172,26 @@ final class NameResolver {
             core.alarm.at(nowNs);
         }
         return true;
+    }
+
+    /**
+     * Invalidates the aliases of a function that has changed, or all aliases if the id is 0 because
+     * a notice may have been lost. Under an outage policy they are resolved again at once, and
+     * those not known to have changed serve meanwhile.
+     */
+    void doubtAliases(final long nowNs, final long functionId) {
+        for (int i = 0; i < core.functions.size(); i++) {
+            final FunctionNames.Entry entry = core.functions.find(i);
+            if (entry.resolved
+                    && entry.aliasOf != 0
+                    && (functionId == 0 || functionId == entry.aliasOf)) {
+                if (functionId != 0 || !core.leader.hasPolicy()) {
+                    core.functions.forget(entry);
+                }
+                if (core.leader.hasPolicy()) {
+                    ask(nowNs, entry);
+                }
+            }
+        }
     }
 }

@@ -57,6 +57,9 @@ final class RequestSender {
         if (call.line != null && call.line.wantsBooking() && core.session.knowsBookings()) {
             call.line.startAsking(slot, call);
         }
+        if (call.line != null && core.leader.hasPolicy() && call.line.isForBooking(call)) {
+            allowStanding(slot, call.line, call);
+        }
         slot.countIn(call.line);
         slot.sequence++;
         slot.enter(Phase.SENT);
@@ -69,15 +72,36 @@ final class RequestSender {
         call.outcome.run = 0;
         call.outcome.invocationId = 0;
         call.outcome.token = 0;
+        invoke(nowNs, slot, call.beginByNs - nowNs - headStart(nowNs, call));
+    }
+
+    private static void allowStanding(
+            final RequestSlot slot, final BookingPool.Line line, final Call call) {
+        slot.mayStand = true;
+        slot.line = line;
+        slot.cover = line.coverOf(call);
+    }
+
+    /** Opens a request that no call waits for, to replace the function's standing booking. */
+    void openInBackground(final long nowNs, final RequestSlot slot, final BookingPool.Line line) {
+        forget(slot);
+        slot.leaveToAny(nowNs + BookedRuns.UNUSED_NS);
+        slot.call.request.reset().zone(line.zone);
+        slot.call.functionId = line.functionId;
+        allowStanding(slot, line, slot.call);
+        slot.isInBackground = true;
+        slot.countIn(line);
+        slot.sequence++;
+        slot.enter(Phase.SENT);
+        invoke(nowNs, slot, nowNs - line.calledNs);
+    }
+
+    private void invoke(final long nowNs, final RequestSlot slot, final long deadlineNs) {
         slot.deadlineNs =
-                Math.max(
-                        MIN_WIRE_DEADLINE_NS,
-                        Math.min(
-                                MAX_WIRE_DEADLINE_NS,
-                                call.beginByNs - nowNs - headStart(nowNs, call)));
+                Math.max(MIN_WIRE_DEADLINE_NS, Math.min(MAX_WIRE_DEADLINE_NS, deadlineNs));
         slot.logDelayNs = roundTrip.pauseNs();
         slot.pending = RequestSlot.INVOKE;
-        core.alarm.at(call.deadlineAtNs);
+        core.alarm.at(slot.call.deadlineAtNs);
         flush(nowNs, slot);
     }
 
@@ -159,6 +183,7 @@ final class RequestSender {
         if (counted != null) {
             slot.countIn(null);
             core.requestNext(counted);
+            core.standing.onEnd(counted);
         }
     }
 
@@ -225,6 +250,10 @@ final class RequestSender {
 
     /** Schedules a resync of an unfinished request, in case the next response is lost. */
     void armResync(final long nowNs, final RequestSlot slot) {
+        if (slot.isResting()) {
+            slot.logAtNs = Alarm.NEVER;
+            return;
+        }
         final long interval;
         switch (slot.phase()) {
             case RUNNING:
@@ -390,6 +419,7 @@ final class RequestSender {
                             && core.session.knowsBookings()
                             && !slot.call.request.wantsStream();
             slot.holdsCalls = core.session.countsHeldCalls();
+            slot.mayBook = slot.isAsking;
             slot.followsAdvice =
                     core.session.knowsAdvice() && slot.isAsking && !slot.line.window.isOff(nowNs);
         }
@@ -398,7 +428,9 @@ final class RequestSender {
                 .outlivesClient(slot.outlivesClient)
                 .holdsCalls(slot.holdsCalls)
                 .followsAdvice(slot.followsAdvice)
-                .mayBook(slot.isAsking);
+                .mayStand(slot.mayStand)
+                .inBackground(slot.isInBackground)
+                .mayBook(slot.mayBook);
         // Record this even if the send fails: a deposed leader accepts nothing.
         core.session.asked(nowNs);
         if (!core.ask(invoke.encodedLength())) {

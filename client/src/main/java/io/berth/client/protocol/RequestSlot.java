@@ -1,6 +1,7 @@
 package io.berth.client.protocol;
 
 import io.berth.schemas.protocol.InvocationState;
+import io.berth.wire.BookingMark;
 
 /**
  * One request slot of the client id (rule 12). It holds at most one open request, whose sequence
@@ -119,6 +120,12 @@ final class RequestSlot {
     private boolean isUnplaced;
 
     long runSentNs;
+    boolean mayBook;
+    boolean mayStand;
+
+    /** The request was opened without a call, to replace a standing booking. */
+    boolean isInBackground;
+
     boolean followsAdvice;
     boolean holdsCalls;
     boolean outlivesClient;
@@ -186,6 +193,11 @@ final class RequestSlot {
         }
     }
 
+    /** Whether the slot holds an idle booking that only the cluster ends. */
+    boolean isResting() {
+        return phase == Phase.BOOKED && BookingMark.isLasting(placement.payloadLength);
+    }
+
     /** Whether the slot has an open request or a booking, but no call. */
     boolean isSpare() {
         return call != null && call == nobody;
@@ -250,6 +262,8 @@ final class RequestSlot {
         skipsRun = false;
         isAtLimit = false;
         wasSpare = false;
+        mayStand = false;
+        isInBackground = false;
     }
 
     /** Whether the slot has no request, no timer and nothing to send. */

@@ -16,6 +16,7 @@ import io.berth.schemas.protocol.PlacedDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedDecoder;
 import io.berth.schemas.protocol.WaitingDecoder;
+import io.berth.wire.BookingMark;
 import io.berth.wire.FullMark;
 
 /**
@@ -25,6 +26,8 @@ import io.berth.wire.FullMark;
  * proves nothing, because an earlier copy of the payload may have run.
  */
 final class ResponseHandler {
+    private static final long LATE_NS = 1_000_000_000L;
+
     private final ClientCore core;
     private final RequestSender sender;
     private final CallCompleter completer;
@@ -94,6 +97,7 @@ final class ResponseHandler {
         slot.booked = slot.line != null && slot.placement.isBooking();
         if (slot.booked) {
             slot.line.bookedNs = nowNs;
+            slot.line.wantsStanding |= BookingMark.isStanding(slot.placement.payloadLength);
         }
         noteLoad(slot, offered);
         answered(nowNs, slot);
@@ -125,10 +129,15 @@ final class ResponseHandler {
         }
         core.named(call, slot.placement.invocationId);
         call.outcome.onPlaced(nowNs, slot);
-        if (call.cancelRequested) {
+        // Cluster time stands still without a leader, so a placement can arrive far too late.
+        if (call.cancelRequested || nowNs - LATE_NS > call.beginByNs) {
             sender.releasePlacement(nowNs, slot, slot.placement.token);
             sender.cancelOpen(nowNs, slot);
-            completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.CANCELLED);
+            completer.end(
+                    nowNs,
+                    call,
+                    ClientEnd.NOT_RUN,
+                    call.cancelRequested ? EndReason.CANCELLED : EndReason.DEADLINE);
         } else {
             if (call.line != null) {
                 call.line.onAccepted(call.request.payloadLength());
@@ -208,7 +217,11 @@ final class ResponseHandler {
         if (reason == RejectReason.PAYLOAD_TOO_LARGE) {
             core.bookings.limitPayloads(message.limitAllowed());
         }
-        core.reports.onRejected(nowNs, slot);
+        if (slot.isInBackground && slot.line != null) {
+            slot.line.wantsStanding = retryAfterNs > 0;
+        } else if (slot.mayBook) {
+            core.reports.onRejected(nowNs, slot);
+        }
         // An invalid request did not replace the slot's previous one, which may still be open.
         sender.free(slot, reason != RejectReason.INVALID_ARGUMENT);
         if (call == null) {

@@ -6,7 +6,6 @@ import io.berth.control.ControlException;
 import io.berth.control.ControlRequest;
 import io.berth.control.ControlRoute;
 import io.berth.control.WorkerControlClient;
-import io.berth.placement.view.CallJournal;
 import io.berth.repeat.AttemptQuery;
 import io.berth.repeat.AttemptStatus;
 import io.berth.repeat.Search;
@@ -58,8 +57,16 @@ public final class AttemptRoute implements ControlRoute {
                                         one.worker().state() != WorkerState.DEAD
                                                 && (only == 0 || one.worker().id() == only))
                         .toList();
+        // The request's name begins with the function and its qualifier.
+        final String function = request.parameter("request").split("[:\n]", 2)[0];
         final long sinceLossMs =
-                TimeUnit.NANOSECONDS.toMillis(service.look(CallJournal::sinceWorkerLostNs));
+                TimeUnit.NANOSECONDS.toMillis(
+                        service.look(
+                                journal ->
+                                        Math.min(
+                                                journal.sinceWorkerLostNs(),
+                                                journal.directory()
+                                                        .sinceStrandedNs(tenant, function))));
         final AttemptQuery look =
                 new AttemptQuery(
                         AttemptQuery.requestOf(tenant, request.parameter("request")),

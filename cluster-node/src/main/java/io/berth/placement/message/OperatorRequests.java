@@ -222,6 +222,19 @@ public final class OperatorRequests {
         }
     }
 
+    /** Sets how long standing bookings serve without a leader (rule 67). */
+    public record SetOutage(long sessionId, long correlationId, long outageNs)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(282, timestampNs).add(sessionId).add(correlationId).add(outageNs);
+            if (!log.core.epochs.refuses(sessionId, correlationId)) {
+                log.core.operators.answer(
+                        sessionId, correlationId, 0, 0, log.core.outages.set(outageNs));
+            }
+        }
+    }
+
     /** Sets the lease duration of workers that support bookings (rule 51). */
     public record SetLease(long sessionId, long correlationId, long leaseNs)
             implements IngressMessage {

@@ -100,11 +100,17 @@ public interface Preface {
         }
     }
 
-    /** The current lease duration, the configured minimum, and the maximum payload length. */
-    record OfPolicy(long leaseNs, long shortestNs, int maxPayloadLength) implements Preface {
+    /**
+     * The current lease duration, the configured minimum, the payload limit and the outage policy.
+     */
+    record OfPolicy(long leaseNs, long shortestNs, int maxPayloadLength, long outageNs)
+            implements Preface {
         @Override
         public void digest(final StateDigest digest) {
             digest.add(leaseNs).add(shortestNs).add(maxPayloadLength);
+            if (outageNs != 0) {
+                digest.add(outageNs);
+            }
         }
 
         @Override

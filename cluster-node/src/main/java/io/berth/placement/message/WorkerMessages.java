@@ -80,6 +80,7 @@ public final class WorkerMessages {
     public static final class WorkerAck extends RegistrationMessage {
         public long lastEventApplied;
         public long pulseNumber;
+        public long outageNs;
         private final WorkerAckEncoder encoder = new WorkerAckEncoder();
 
         public WorkerAck() {
@@ -90,6 +91,9 @@ public final class WorkerMessages {
         void digest(final StateDigest digest) {
             super.digest(digest);
             digest.add(lastEventApplied).add(pulseNumber);
+            if (outageNs != 0) {
+                digest.add(outageNs);
+            }
         }
 
         @Override
@@ -100,6 +104,7 @@ public final class WorkerMessages {
                     .lastEventApplied(lastEventApplied)
                     .pulseNumber(pulseNumber)
                     .featureLevel(level)
+                    .outageNs(outageNs)
                     .encodedLength();
         }
     }

@@ -3,6 +3,7 @@ package io.berth.placement.state;
 import io.berth.schemas.snapshot.BookingCellEncoder;
 import io.berth.schemas.snapshot.CellEncoder;
 import io.berth.schemas.snapshot.FairSharesEncoder;
+import io.berth.schemas.snapshot.OutagesEncoder;
 
 /**
  * The single record of cluster-wide counters, cursors and list heads.
@@ -228,6 +229,28 @@ public final class ClusterTable extends RecordTable {
 
     /** Cluster time until which out-of-turn sandbox reuse is suspended (rule 60). */
     public static final LongColumn TURNS_UNTIL_NS = ROW.word("turnsUntilNs");
+
+    static {
+        ROW.sinceLevel(FeatureLevel.OUTAGES, new OutagesEncoder());
+    }
+
+    /** How long standing bookings serve without a leader, or 0 if none are granted (rule 66). */
+    public static final LongColumn OUTAGE_NS = ROW.word("outageNs");
+
+    /** Cluster time at which the leases of earlier outage policies have expired. */
+    public static final LongColumn EARLIER_LEASES_UNTIL_NS = ROW.word("earlierLeasesUntilNs");
+
+    /** Cluster time until which standing bookings of a lost history may run calls. */
+    public static final LongColumn HIDDEN_UNTIL_NS = ROW.word("hiddenUntilNs");
+
+    /** 1 until that time: half of each limit is set aside for such bookings. */
+    public static final IntColumn HALVED = ROW.bits("halved", 1);
+
+    /** Cluster time until which no worker is declared dead (rule 68). */
+    public static final LongColumn SILENCE_UNTIL_NS = ROW.word("silenceUntilNs");
+
+    /** The latest time to which that can be extended, or 0 without a mass silence. */
+    public static final LongColumn SILENCE_LIMIT_NS = ROW.word("silenceLimitNs");
 
     /** The only row, cached because every log entry reads it often. */
     private final long[] row;

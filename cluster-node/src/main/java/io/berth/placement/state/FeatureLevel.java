@@ -12,6 +12,9 @@ public final class FeatureLevel {
     /** The level from which clients report their demand, and functions have handovers. */
     public static final int DEMAND = 4;
 
+    /** The level from which the cluster has an outage policy and recognises mass silence. */
+    public static final int OUTAGES = 4;
+
     /** The highest level that this release supports; new clusters start with it. */
     public static final int NEWEST = 4;
 

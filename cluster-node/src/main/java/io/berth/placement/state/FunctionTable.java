@@ -296,6 +296,22 @@ public final class FunctionTable extends RecordTable {
     /** 1 during a handover, which ends at {@link #MOVE_AT_NS} at the latest. */
     public static final IntColumn IN_HANDOVER = ROW.bits("inHandover", 1);
 
+    /** Cluster time until which a dead worker may run calls of the function or its versions. */
+    public static final LongColumn STRANDED_UNTIL_NS = ROW.word("strandedUntilNs");
+
+    static {
+        ROW.derived();
+    }
+
+    /** The standing slots of this function or version. */
+    static final IntColumn STANDING_SLOTS = ROW.int32();
+
+    /** The standing slots of the function's versions. */
+    static final IntColumn VERSIONS_STANDING_SLOTS = ROW.int32();
+
+    /** The standing slots that exceed the running bookings, and so hold no call. */
+    public static final IntColumn RESTING = ROW.int32();
+
     FunctionTable() {
         super(ROW);
     }
@@ -335,5 +351,10 @@ public final class FunctionTable extends RecordTable {
     /** Returns the number of slots per sandbox in the current revision. */
     public int perSandbox(final int function) {
         return 1 + get(function, MORE_SLOTS);
+    }
+
+    /** Returns the held slots, without the standing ones that hold no call. */
+    public int inUse(final int function) {
+        return get(function, IN_FLIGHT) - get(function, RESTING);
     }
 }

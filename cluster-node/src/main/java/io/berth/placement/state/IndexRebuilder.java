@@ -35,6 +35,7 @@ final class IndexRebuilder {
                 state.cpu.functionActive(functions.get(i, FunctionTable.TENANT), 1);
             }
         }
+        state.standing.rebuild();
         return true;
     }
 

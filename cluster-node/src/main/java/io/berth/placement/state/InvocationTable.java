@@ -4,6 +4,7 @@ import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.snapshot.BookingsEncoder;
 import io.berth.schemas.snapshot.InvocationLoadsEncoder;
 import io.berth.schemas.snapshot.InvocationsEncoder;
+import io.berth.schemas.snapshot.StandingBookingsEncoder;
 
 /** Open invocations. */
 public final class InvocationTable extends RecordTable {
@@ -30,6 +31,15 @@ public final class InvocationTable extends RecordTable {
     public static final int WANTED_ENDED = 1;
 
     public static final int CANCEL_SENT = 2;
+
+    /** Value of {@link #STANDING} for a booking that ends when it is idle. */
+    public static final int WHILE_USED = 1;
+
+    /** Value of {@link #STANDING} for a booking that lasts for the function's keep-alive. */
+    public static final int LASTING = 2;
+
+    /** Like LASTING, for a booking that was granted without a call and has reported no run. */
+    public static final int UNCALLED = 3;
 
     private static final RowLayout ROW = new RowLayout(new InvocationsEncoder());
 
@@ -145,6 +155,16 @@ public final class InvocationTable extends RecordTable {
     /** How often the booking has been renewed. */
     public static final IntColumn RENEWALS = ROW.bits("renewals", 5);
 
+    static {
+        ROW.sinceLevel(FeatureLevel.OUTAGES, new StandingBookingsEncoder());
+    }
+
+    /** 0 unless the placement is a standing booking; then WHILE_USED, LASTING or UNCALLED. */
+    public static final IntColumn STANDING = ROW.bits("standing", 2);
+
+    /** Cluster time of a lasting booking's last known use. */
+    public static final LongColumn USED_AT_NS = ROW.word("usedAtNs");
+
     public InvocationTable() {
         super(ROW);
     }
@@ -152,5 +172,13 @@ public final class InvocationTable extends RecordTable {
     /** The slot of a placed invocation. */
     public int slot(final int invocation) {
         return Slots.of(get(invocation, SANDBOX), get(invocation, SANDBOX_SLOT));
+    }
+
+    public boolean isLasting(final int invocation) {
+        return get(invocation, STANDING) >= LASTING;
+    }
+
+    public boolean isUncalled(final int invocation) {
+        return get(invocation, STANDING) == UNCALLED;
     }
 }

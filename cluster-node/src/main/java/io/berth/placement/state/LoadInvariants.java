@@ -56,8 +56,7 @@ final class LoadInvariants {
         final FunctionTable functions = state.functions;
         final int[] active = new int[state.tenants.highWater()];
         for (int function = 0; function < functions.highWater(); function++) {
-            if (functions.isLive(function)
-                    && functions.get(function, FunctionTable.IN_FLIGHT) > 0) {
+            if (functions.isLive(function) && functions.inUse(function) > 0) {
                 active[functions.get(function, FunctionTable.TENANT)]++;
             }
         }

@@ -99,6 +99,7 @@ public final class PlacementState {
                     FunctionTable.IDLE_PREVIOUS,
                     FunctionTable.IDLE_NEXT);
 
+    public final StandingSlots standing = new StandingSlots(this);
     public final OpenBookings openBookings = new OpenBookings(this);
     public final VersionIndex versions = new VersionIndex(this);
     public final IndexList workerSandboxes =

@@ -3,6 +3,7 @@ package io.berth.placement.state;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.snapshot.SandboxesEncoder;
 import io.berth.schemas.snapshot.SharedSandboxesEncoder;
+import io.berth.schemas.snapshot.StandingSandboxesEncoder;
 
 /** The sandboxes. {@link Slots} tracks which invocations hold their slots. */
 public final class SandboxTable extends RecordTable {
@@ -135,6 +136,13 @@ public final class SandboxTable extends RecordTable {
 
     /** 1 if the shared sandbox accepts no new calls and stops when its last slot is free. */
     public static final IntColumn RETIRING = ROW.bits("retiring", 1);
+
+    static {
+        ROW.sinceLevel(FeatureLevel.OUTAGES, new StandingSandboxesEncoder());
+    }
+
+    /** 1 if the sandbox has one slot, and that slot is standing. */
+    static final IntColumn STANDING = ROW.bits("standing", 1);
 
     /** Highest report stamp, after which stamps wrap around to 1. */
     public static final int MAX_REPORT_STAMP = (1 << REPORT_STAMP_BITS) - 1;

@@ -106,7 +106,28 @@ public final class Slots {
 
     /** Returns the fencing token of a held slot. */
     public long token(final int slot) {
-        return isShared(slot) ? tokens.get(slot) : sandboxes.get(slot, SandboxTable.TOKEN);
+        return isShared(slot)
+                ? Math.abs(tokens.get(slot))
+                : sandboxes.get(slot, SandboxTable.TOKEN);
+    }
+
+    /** Whether a held slot was granted to a standing booking, which may have been lost since. */
+    public boolean isStanding(final int slot) {
+        return isShared(slot)
+                ? tokens.get(slot) < 0
+                : sandboxes.get(slot, SandboxTable.STANDING) == 1;
+    }
+
+    /**
+     * A shared slot has the mark in its token's sign, so that other slots digest as in earlier
+     * releases.
+     */
+    void setStanding(final int slot, final boolean isStanding) {
+        if (isShared(slot)) {
+            tokens.put(slot, isStanding ? -token(slot) : token(slot));
+        } else {
+            sandboxes.set(slot, SandboxTable.STANDING, isStanding ? 1 : 0);
+        }
     }
 
     /** Returns the invocation in a held slot, or -1 if it was reported LOST. */
@@ -195,7 +216,7 @@ public final class Slots {
                 message.sandbox(sandbox).slotsCount(held(sandbox));
         for (int slot = first(sandbox); slot != NONE; slot = next(slot)) {
             to.next()
-                    .token(token(slot))
+                    .token(tokens.get(slot))
                     .invocation(holder(slot))
                     .reportedLoss((short) (isReportedLost(slot) ? 1 : 0));
         }
@@ -209,7 +230,7 @@ public final class Slots {
             return false;
         }
         for (int slot = first(sandbox); slot != NONE; slot = next(slot)) {
-            if (from.next().token() <= 0) {
+            if (Math.abs(from.next().token()) <= 0) {
                 return false;
             }
             tokens.put(slot, from.token());

@@ -446,6 +446,7 @@ public final class StateInvariants {
     private void checkLists() {
         new WaitingInvariants(state).check();
         new BookingInvariants(state).check();
+        state.standing.check();
         LoadInvariants.check(state);
         TenantInvariants.check(state);
         for (int w = state.workerSweeps.first(CELL); w != NONE; w = state.workerSweeps.next(w)) {

@@ -149,6 +149,16 @@ public final class TenantTable extends RecordTable {
      */
     private static final LongColumn[] DOCUMENT = ROW.words("document", 4);
 
+    static {
+        ROW.derived();
+    }
+
+    /** The standing slots of functions without reserved concurrency. */
+    static final IntColumn UNRESERVED_STANDING = ROW.int32();
+
+    /** The sum of {@link FunctionTable#RESTING}. */
+    static final IntColumn RESTING = ROW.int32();
+
     private static final int WORD_DIGITS = 16;
 
     TenantTable() {
@@ -177,5 +187,10 @@ public final class TenantTable extends RecordTable {
                             ? 0
                             : HexFormat.fromHexDigitsToLong(digest, from, from + WORD_DIGITS));
         }
+    }
+
+    /** Returns the held slots, without the standing ones that hold no call. */
+    public int inUse(final int tenant) {
+        return get(tenant, IN_FLIGHT) - get(tenant, RESTING);
     }
 }

@@ -430,7 +430,7 @@ public final class CallJournal {
             notePlace(note, invocation);
             noteGrant(note, invocation);
             note.placements++;
-            if (leads) {
+            if (leads && !table.isUncalled(invocation)) {
                 totals.placements[note.kind.ordinal()]++;
                 totals.waits.add(1, note.placedNs - note.arrivedNs);
                 final Tally tally =

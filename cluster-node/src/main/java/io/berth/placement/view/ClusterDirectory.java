@@ -1,5 +1,6 @@
 package io.berth.placement.view;
 
+import io.berth.placement.FunctionService;
 import io.berth.placement.Leases;
 import io.berth.placement.LogEntries;
 import io.berth.placement.PlacementCore;
@@ -18,6 +19,7 @@ public final class ClusterDirectory {
     private final LogEntries entries;
     private final PlacementState state;
     private final Leases leases;
+    private final FunctionService functionService;
     private final ProvisionedConcurrency provisioned;
 
     /** A registered worker. The endpoint has the form {@code host:port}. */
@@ -40,6 +42,7 @@ public final class ClusterDirectory {
         this.entries = entries;
         state = core.state;
         leases = core.leases;
+        functionService = core.functionService;
         provisioned = core.provisioned;
     }
 
@@ -152,5 +155,30 @@ public final class ClusterDirectory {
     /** Returns the registration epoch of the most recently registered worker. */
     public long registrationEpoch() {
         return state.cell.get(ClusterTable.REGISTRATION_EPOCH);
+    }
+
+    /**
+     * Returns the time since a dead or unknown worker could last run a call of the function (rule
+     * 67).
+     */
+    public long sinceStrandedNs(final String tenant, final String name) {
+        final int function = functionService.find(tenant, name);
+        final long untilNs =
+                Math.max(
+                        state.cell.get(ClusterTable.HIDDEN_UNTIL_NS),
+                        function == FunctionTable.NONE
+                                ? 0
+                                : state.functions.get(function, FunctionTable.STRANDED_UNTIL_NS));
+        return untilNs == 0 ? Long.MAX_VALUE : Math.max(0, state.nowNs() - untilNs);
+    }
+
+    /** Returns how long standing bookings serve without a leader. */
+    public long outageNs() {
+        return state.cell.get(ClusterTable.OUTAGE_NS);
+    }
+
+    /** Returns the payload limit in bytes. */
+    public int maxPayloadLength() {
+        return state.isInitialised() ? state.settings.maxPayloadLength() : 0;
     }
 }

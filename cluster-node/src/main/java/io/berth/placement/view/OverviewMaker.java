@@ -105,7 +105,7 @@ final class OverviewMaker {
         return new ClusterOverview(
                 state.nowNs(),
                 cell.get(ClusterTable.QUEUED) + board.heldCalls(NONE, false),
-                cell.get(ClusterTable.IN_FLIGHT),
+                state.standing.inUse(),
                 state.functions.size(),
                 state.clients.size(),
                 cell.get(ClusterTable.USED_MB),
@@ -149,7 +149,7 @@ final class OverviewMaker {
         return new FunctionUse(
                 tenant,
                 table.get(function, FunctionTable.NAME),
-                table.get(function, FunctionTable.IN_FLIGHT),
+                table.inUse(function),
                 table.isReserved(function)
                         ? table.get(function, FunctionTable.RESERVED_CONCURRENCY)
                         : -1,
@@ -169,7 +169,7 @@ final class OverviewMaker {
         final TenantTable table = state.tenants;
         return new TenantUse(
                 table.get(tenant, TenantTable.NAME),
-                table.get(tenant, TenantTable.IN_FLIGHT),
+                table.inUse(tenant),
                 table.get(tenant, TenantTable.CONCURRENCY_LIMIT),
                 table.get(tenant, TenantTable.QUEUED) + board.heldCalls(tenant, false));
     }

@@ -144,7 +144,7 @@ public final class TenantView {
         final boolean isKnown = tenant != NONE;
         return new TenantOverview(
                 name,
-                isKnown ? table.get(tenant, TenantTable.IN_FLIGHT) : 0,
+                isKnown ? table.inUse(tenant) : 0,
                 isKnown ? table.get(tenant, TenantTable.CONCURRENCY_LIMIT) : -1,
                 isKnown ? table.get(tenant, TenantTable.RESERVED) : 0,
                 isKnown
@@ -209,7 +209,7 @@ public final class TenantView {
                 sum(base, FunctionTable.PROVISIONED),
                 functions.perSandbox(base),
                 functions.get(base, FunctionTable.MAX_QUEUED),
-                sum(base, FunctionTable.IN_FLIGHT),
+                sum(base, FunctionTable.IN_FLIGHT) - sum(base, FunctionTable.RESTING),
                 sum(base, FunctionTable.QUEUED) + held(base, false),
                 queuedFor(base, RejectReason.NO_CPU) + held(base, true),
                 queuedFor(base, RejectReason.NO_START_SLOT),

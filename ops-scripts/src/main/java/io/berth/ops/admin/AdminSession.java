@@ -269,6 +269,10 @@ public class AdminSession implements Admin, AutoCloseable {
         order("set the lease", () -> client.setLease(lease));
     }
 
+    public void setOutage(final Duration outage) {
+        order("set the outage policy", () -> client.setOutage(outage));
+    }
+
     /** Sets when snapshots are taken and how much of the Raft log is kept. */
     public void setStorage(final StorageSettings settings) {
         order("set the policy", () -> client.setStorage(settings));

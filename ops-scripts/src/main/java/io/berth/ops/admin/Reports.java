@@ -144,6 +144,9 @@ public final class Reports {
             map.put("leaseMs", policy.lease().leaseNs() / NS_PER_MS);
             map.put("maxPayloadBytes", policy.maxPayloadLength());
         }
+        if (policy.outageNs() != null) {
+            map.put("outageMs", policy.outageNs() / NS_PER_MS);
+        }
         if (policy.storage() != null) {
             map.put("snapshotLogMb", policy.storage().snapshotLogBytes() >> 20);
             map.put("snapshotIntervalMs", policy.storage().snapshotIntervalNs() / NS_PER_MS);

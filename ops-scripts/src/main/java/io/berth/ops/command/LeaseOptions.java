@@ -3,11 +3,12 @@ package io.berth.ops.command;
 import io.berth.client.PolicyInfo;
 import io.berth.errors.Failure;
 import io.berth.ops.cli.Checks;
+import io.berth.placement.OutagePolicy;
 import io.berth.text.PlainText;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** The option of {@code berth policy set} for the workers' lease. */
+/** The options of {@code berth policy set} for the workers' leases. */
 final class LeaseOptions extends SettingOptions {
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
@@ -19,8 +20,35 @@ final class LeaseOptions extends SettingOptions {
                             + "From berth.cell.lease (2500ms) to 30s.")
     private Duration lease;
 
-    /** Validates and returns the requested lease. {@code now} is null below feature level 2. */
+    @Option(
+            names = "--outage",
+            paramLabel = "DURATION",
+            description =
+                    "How long front ends keep serving warm functions without a leader: 0s (off) to 1h. New clusters have 5m.")
+    private Duration outage;
+
+    /** Validates and returns the requested outage policy, or null if none is given. */
+    Duration wantedOutage(final PolicyInfo now) {
+        if (outage == null) {
+            return null;
+        }
+        Checks.check(
+                !outage.isNegative()
+                        && outage.compareTo(Duration.ofNanos(OutagePolicy.LONGEST_NS)) <= 0,
+                "--outage is 0s (off) to 1h");
+        if (now.outageNs() == null) {
+            throw new Failure("--outage needs feature level 4: see berth cluster status");
+        }
+        return outage;
+    }
+
+    /**
+     * Validates and returns the requested lease, if any. {@code now} is null below feature level 2.
+     */
     Duration wanted(final PolicyInfo.Lease now) {
+        if (lease == null) {
+            return null;
+        }
         if (now == null) {
             throw new Failure("--lease needs feature level 2: see berth cluster status");
         }

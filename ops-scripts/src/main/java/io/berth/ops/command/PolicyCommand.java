@@ -89,7 +89,8 @@ public final class PolicyCommand {
                 throw new Failure("--max-payload needs feature level 2: see berth cluster status");
             }
             // Validate everything first, so that an invalid option changes nothing.
-            final Duration wantedLease = lease.isGiven() ? lease.wanted(known.lease()) : null;
+            final Duration wantedLease = lease.wanted(known.lease());
+            final Duration wantedOutage = lease.wantedOutage(known);
             final StorageSettings wantedStorage =
                     storage.isGiven() ? storage.changed(known.storage()) : null;
             if (featureLevel != null) {
@@ -97,6 +98,9 @@ public final class PolicyCommand {
             }
             if (wantedLease != null) {
                 cell.setLease(wantedLease);
+            }
+            if (wantedOutage != null) {
+                cell.setOutage(wantedOutage);
             }
             if (payload.isGiven()) {
                 cell.setMaxPayload(payload.bytes());

@@ -5,6 +5,7 @@ import io.berth.client.AdminClient;
 import io.berth.client.AdminException;
 import io.berth.client.BerthClient;
 import io.berth.client.ClusterHandle;
+import io.berth.client.InvokeClientContext;
 import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
@@ -46,10 +47,17 @@ public final class ClusterClients implements Admin, AutoCloseable {
         this.pipelining = pipelining;
         this.cluster = cluster;
         this.log = log;
-        calls = connectForCalls();
+        final InvokeClientContext context = Invoker.contextOf(cluster, pipelining, log);
+        calls =
+                BerthClient.connect(
+                        context.settings(
+                                context.settings().with(draft -> draft.standingBookings = true)));
     }
 
-    /** Starts connecting another client like {@link #calls}. The caller must close it. */
+    /**
+     * Starts connecting another client like {@link #calls}, but without standing bookings. The
+     * caller must close it.
+     */
     public BerthClient connectForCalls() {
         return BerthClient.connect(Invoker.contextOf(cluster, pipelining, log));
     }

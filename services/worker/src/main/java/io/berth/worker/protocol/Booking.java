@@ -25,6 +25,9 @@ final class Booking extends Timed {
     /** No run up to this number starts any more, because this one was returned (rule 65). */
     long returnedRun;
 
+    /** Whether only the balancer ends the booking, however idle or old it is. */
+    boolean isLasting;
+
     long firstRunNs;
     long longestNs;
 

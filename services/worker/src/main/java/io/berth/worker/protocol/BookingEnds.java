@@ -38,6 +38,9 @@ final class BookingEnds {
     private final DeadlineList recalls = new DeadlineList();
     private long lookedNs;
 
+    /** The number of open bookings that need no checks, because they are lasting. */
+    private int lasting;
+
     BookingEnds(
             final Registration registration,
             final EventSender events,
@@ -86,9 +89,11 @@ final class BookingEnds {
         booking.longestNs = BookingMark.durationNs(run.payloadLength());
         booking.expiresNs = nowNs + booking.longestNs;
         // The clock's origin is arbitrary, so 0 is not a valid default.
-        lookedNs = open.isEmpty() ? nowNs : lookedNs;
+        lookedNs = open.size() == lasting ? nowNs : lookedNs;
         booking.openIndex = open.size();
         open.add(booking);
+        booking.isLasting = BookingMark.isLasting(run.payloadLength());
+        lasting += booking.isLasting ? 1 : 0;
         registration.counts.bookingsHeld++;
         use.add(booking);
         if (booking.recalledToken == booking.token) {
@@ -136,14 +141,18 @@ final class BookingEnds {
             last.openIndex = booking.openIndex;
         }
         registration.counts.bookingsHeld--;
+        lasting -= booking.isLasting ? 1 : 0;
         load.bookingChanged(booking);
-        registration.wantsLeader &= !open.isEmpty();
+        registration.wantsLeader &= open.size() > lasting;
         event(kind, booking.slot, booking.token, booking.lastRun);
     }
 
     // ---- commands
 
-    /** Recalls a booking, which then ends {@code turnNs} after its first run started. */
+    /**
+     * Recalls a booking, which then ends {@code turnNs} after its first run started. With a
+     * negative turn, it does not wait for that run.
+     */
     void recall(
             final long nowNs,
             final long sandboxId,
@@ -164,7 +173,11 @@ final class BookingEnds {
         booking.recalledToken = token;
         booking.turnNs = Math.max(0, Math.min(turnNs, LONGEST_TURN_NS));
         booking.isTurnOver = false;
-        recalls.set(booking, hasBegun ? booking.firstRunNs + booking.turnNs : nowNs + IDLE_NS);
+        recalls.set(
+                booking,
+                hasBegun
+                        ? booking.firstRunNs + booking.turnNs
+                        : nowNs + (turnNs < 0 ? 0 : IDLE_NS));
         poll(nowNs);
     }
 
@@ -213,7 +226,8 @@ final class BookingEnds {
     // ---- timers
 
     long untilDueNs(final long nowNs, final long mostNs) {
-        return recalls.untilDueNs(nowNs, open.isEmpty() ? mostNs : Math.min(mostNs, LOOK_NS));
+        return recalls.untilDueNs(
+                nowNs, open.size() == lasting ? mostNs : Math.min(mostNs, LOOK_NS));
     }
 
     int poll(final long nowNs) {
@@ -222,7 +236,7 @@ final class BookingEnds {
             recallDue(nowNs, (Booking) due);
             work++;
         }
-        if (!open.isEmpty() && nowNs - lookedNs >= LOOK_NS) {
+        if (open.size() > lasting && nowNs - lookedNs >= LOOK_NS) {
             lookedNs = nowNs;
             look(nowNs);
         }
@@ -276,6 +290,7 @@ final class BookingEnds {
 
     private static boolean isIdleOrOld(final long nowNs, final Booking booking) {
         return booking.state != Booking.State.OVER
+                && !booking.isLasting
                 && (nowNs - booking.expiresNs >= 0
                         || !booking.slot.isRunning()
                                 && !booking.slot.isReceiving(booking.token)

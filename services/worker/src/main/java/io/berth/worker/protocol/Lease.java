@@ -1,5 +1,7 @@
 package io.berth.worker.protocol;
 
+import io.berth.wire.BookingMark;
+
 /**
  * The worker's lease, measured on its own clock (rule 24). It runs from the send time of the latest
  * acknowledged message, so the send times of recent messages are kept.
@@ -20,6 +22,11 @@ final class Lease {
     private long longNs;
 
     private long longSendNs;
+
+    /** The duration of the lease of standing bookings (rule 67), and its start time. */
+    private long outageNs;
+
+    private long outageSendNs;
     private long answeredSendNs;
     private long lastSendNs;
     private long overSinceNs;
@@ -29,6 +36,18 @@ final class Lease {
     /** Whether runs may start. */
     boolean isValid(final long nowNs) {
         return isFresh(nowNs) || held && longNs > 0 && nowNs - longSendNs < longNs;
+    }
+
+    /** Whether a run may start under a placement with this {@link BookingMark}. */
+    boolean allows(final long nowNs, final long mark) {
+        return isValid(nowNs)
+                || BookingMark.isStanding(mark) && outageNs > 0 && nowNs - outageSendNs < outageNs;
+    }
+
+    /** Starts the lease of standing bookings from the send time of an {@link #answered} message. */
+    void grantedForOutage(final long number, final long leaseNs) {
+        outageSendNs = sentNs[(int) (number & (RING - 1))];
+        outageNs = leaseNs;
     }
 
     /** Whether the normal lease is valid. Pulses and reconnection ignore the long lease. */
@@ -151,6 +170,7 @@ final class Lease {
     void end() {
         held = false;
         longNs = 0;
+        outageNs = 0;
     }
 
     private boolean isKnown(final long number) {

@@ -84,6 +84,7 @@ final class PulseSender {
                 ack.actingVersion() >= WorkerAckDecoder.featureLevelSinceVersion()
                         ? ack.featureLevel()
                         : 0;
+        registration.lease.grantedForOutage(ack.pulseNumber(), ack.outageNs());
         if (ack.pulseNumber() == unconfirmedPulse) {
             unconfirmedPulse = 0;
         }

@@ -295,7 +295,7 @@ final class RunAdmission {
     }
 
     private RefuseReason refusalFor(final long nowNs, final RunDecoder run, final RunSlot slot) {
-        if (!registration.lease.isValid(nowNs)) {
+        if (!registration.lease.allows(nowNs, run.payloadLength())) {
             registration.counts.leaseOver++;
             return RefuseReason.LEASE_OVER;
         }

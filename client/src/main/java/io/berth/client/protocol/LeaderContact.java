@@ -1,0 +1,18 @@
+package io.berth.client.protocol;
+
+/**
+ * What a client with standing bookings has last heard from a leader.
+ *
+ * @param heardNs when the leader's last pulse arrived, on the client's monotonic clock.
+ * @param generation grows whenever the cluster's configuration may have changed.
+ * @param outageNs the outage policy, which is 0 if it is off or not known.
+ */
+public record LeaderContact(long heardNs, long generation, long outageNs) {
+    /** The value before the first pulse. */
+    public static final LeaderContact NONE = new LeaderContact(0, 0, 0);
+
+    /** Whether the policy still allows serving from what was known at the last contact. */
+    public boolean isWithinPolicy(final long nowNs) {
+        return outageNs > 0 && nowNs - heardNs < outageNs;
+    }
+}

@@ -1,0 +1,73 @@
+package io.berth.client.protocol;
+
+import io.berth.schemas.protocol.DemandEncoder;
+import io.berth.schemas.protocol.LeaderPulseDecoder;
+import io.berth.schemas.protocol.MessageHeaderDecoder;
+
+/**
+ * Asks the leader for a pulse every second, if the client has standing bookings. The pulse's egress
+ * number reveals lost messages, so idle bookings and aliases need no checks of their own.
+ */
+final class LeaderWatch {
+    private static final long INTERVAL_NS = 1_000_000_000L;
+
+    /** Missed pulses are counted instead of time, so that a pause of this process is no outage. */
+    private static final int MAX_MISSED = 5;
+
+    private final ClientCore core;
+    private final DemandEncoder request = new DemandEncoder();
+    private final LeaderPulseDecoder pulse = new LeaderPulseDecoder();
+    private long dueNs = Long.MIN_VALUE;
+    private long sessionId;
+    private long term;
+    private long changes = -1;
+
+    /** Other threads read this. */
+    volatile LeaderContact contact = LeaderContact.NONE;
+
+    LeaderWatch(final ClientCore core) {
+        this.core = core;
+    }
+
+    boolean hasPolicy() {
+        return contact.outageNs() > 0;
+    }
+
+    long nextWakeNs() {
+        return core.settings.standingBookings() && core.session.knowsAdvice() ? dueNs : Alarm.NEVER;
+    }
+
+    int poll(final long nowNs) {
+        if (nowNs < nextWakeNs()) {
+            return 0;
+        }
+        final ClientSession session = core.session;
+        dueNs = nowNs + INTERVAL_NS;
+        session.isAway = ++session.missedPulses > MAX_MISSED && hasPolicy();
+        if (session.state == ClientSession.State.READY) {
+            request.wrapAndApplyHeader(core.buffer, 0, core.header).functionsCount(0);
+            session.asked(nowNs);
+            core.ask(request.encodedLength());
+        }
+        return 1;
+    }
+
+    void onPulse(final long nowNs, final MessageHeaderDecoder header) {
+        pulse.wrapAndApplyHeader(header.buffer(), header.offset(), header);
+        if (core.session.accept(nowNs, pulse.term(), pulse.egressNumber())
+                && core.settings.standingBookings()) {
+            final boolean isSame =
+                    sessionId == core.session.sessionId
+                            && term == pulse.term()
+                            && changes == pulse.changes();
+            sessionId = core.session.sessionId;
+            term = pulse.term();
+            changes = pulse.changes();
+            contact =
+                    new LeaderContact(
+                            nowNs, contact.generation() + (isSame ? 0 : 1), pulse.outageNs());
+            core.bookings.payloadLimit = hasPolicy() ? pulse.maxPayloadLength() : -1;
+        }
+        core.session.arm(core.alarm);
+    }
+}
