@@ -238,7 +238,11 @@ public final class ClientSessions {
     }
 
     void onGraceOver(final int client) {
-        leave(client, GRACE_OVER);
+        if (core.silence.untilNs() > state.nowNs()) {
+            state.deadlines.set(DeadlineQueue.CLIENT, client, core.silence.untilNs());
+        } else {
+            leave(client, GRACE_OVER);
+        }
     }
 
     public void goodbye(final int client) {

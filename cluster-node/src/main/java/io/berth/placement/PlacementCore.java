@@ -59,6 +59,7 @@ public final class PlacementCore {
     final MemoryQuotas quotas = new MemoryQuotas(this);
     public final OutagePolicy outages = new OutagePolicy(this);
     final StandingBookings standing = new StandingBookings(this);
+    final MassSilence silence = new MassSilence(state);
     public PlacementObserver observer = PlacementObserver.NONE;
 
     PlacementCore(

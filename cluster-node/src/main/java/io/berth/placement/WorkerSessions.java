@@ -183,6 +183,9 @@ public final class WorkerSessions {
             return;
         }
         final boolean wasActive = workers.get(worker, WorkerTable.STATE) == ACTIVE;
+        if (!isHeardOf(worker)) {
+            core.silence.onResumed();
+        }
         core.commands.confirm(worker, hello.lastCommandApplied());
         if (wasActive) {
             deactivate(worker, DISCONNECTED);
@@ -436,6 +439,7 @@ public final class WorkerSessions {
                         ? state.settings.workerShortGraceNs()
                         : state.settings.workerLongGraceNs();
         wakeAt(worker, state.nowNs() + graceNs);
+        core.silence.onDisconnected();
     }
 
     /**
@@ -452,6 +456,7 @@ public final class WorkerSessions {
             workers.set(worker, WorkerTable.SESSION_ID, NO_SESSION);
         }
         disconnect(worker, false);
+        core.silence.end();
         wakeAt(worker, state.nowNs() + core.leases.shortGraceNs());
     }
 
@@ -470,6 +475,8 @@ public final class WorkerSessions {
             final long leasedUntilNs = workers.get(worker, WorkerTable.LEASED_UNTIL_NS);
             if (leasedUntilNs > state.nowNs()) {
                 wakeAt(worker, leasedUntilNs);
+            } else if (core.silence.untilNs() > state.nowNs()) {
+                wakeAt(worker, core.silence.untilNs());
             } else {
                 bury(worker, false);
             }

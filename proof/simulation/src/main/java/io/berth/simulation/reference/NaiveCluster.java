@@ -32,6 +32,7 @@ final class NaiveCluster extends NaiveSweeps {
     private static final long MAX_USES = 2_047;
 
     private long lastTimestampNs;
+    private final NaiveSilence silence = new NaiveSilence(this);
     private long firstNs;
     private Runnable first;
 
@@ -80,12 +81,14 @@ final class NaiveCluster extends NaiveSweeps {
             if (worker.isConnected()) {
                 look(worker.lastHeardNs + settings.workerSilenceNs(), () -> disconnect(worker));
             } else if (!worker.isDead()) {
-                look(Math.max(worker.graceEndsNs, worker.leasedUntilNs), () -> declareDead(worker));
+                look(
+                        Math.max(worker.graceEndsNs, worker.leasedUntilNs),
+                        () -> silence.onGraceOver(worker));
             }
         }
         for (final Client client : clients.values()) {
             if (!client.hasSession() && !client.graceOver) {
-                look(client.graceEndsNs, () -> graceIsOver(client));
+                look(client.graceEndsNs, () -> silence.onGraceOver(client));
             }
         }
         for (final Worker worker : workers.values()) {
@@ -101,18 +104,6 @@ final class NaiveCluster extends NaiveSweeps {
             firstNs = dueNs;
             first = what;
         }
-    }
-
-    private static void declareDead(final Worker worker) {
-        worker.link = WorkerLink.DEAD;
-        worker.sessionId = 0;
-        worker.sweeps.clear();
-        worker.sweeps.add(Sweep.DEATH);
-    }
-
-    private static void graceIsOver(final Client client) {
-        client.graceOver = true;
-        client.isToBeSwept = true;
     }
 
     private long dueNs(final Invocation invocation) {
@@ -364,10 +355,12 @@ final class NaiveCluster extends NaiveSweeps {
                         + (worker.heardInTerm == term
                                 ? settings.workerShortGraceNs()
                                 : settings.workerLongGraceNs());
+        silence.onDisconnected();
     }
 
     /** Marks the worker as connected, and stops its sandboxes if its drain deadline has passed. */
     void connected(final Worker worker) {
+        silence.onHello(worker);
         worker.link = WorkerLink.CONNECTED;
         heard(worker);
         lookAtZone(worker);
