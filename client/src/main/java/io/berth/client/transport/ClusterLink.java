@@ -13,7 +13,6 @@ import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.PeerVersionEncoder;
 import io.berth.wire.SessionCredentials;
-import io.berth.wire.SplitMix;
 import io.berth.wire.StructureCheck;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -27,22 +26,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * dropped. It is single-threaded: only the polling thread may call its methods.
  */
 public final class ClusterLink implements BalancerSession {
-    private static final long ATTEMPT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long NEW_LEADER_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A worker seeks another session by itself, so it keeps this one through any election. */
+    private static final long WORKERS_NEW_LEADER_NS = TimeUnit.HOURS.toNanos(1);
+
     private static final int TERM_LENGTH = 128 * 1024;
 
     /** This is well below a third of the session timeout. */
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long FIRST_RETRY_NS = 50_000_000L;
-    private static final long LONGEST_RETRY_NS = 1_000_000_000L;
-    private static final long LONGEST_SEEK_RETRY_NS = 4_000_000_000L;
-
     /** How long the local media driver may take to open the streams of a session. */
     private static final long OPEN_LIMIT_NS = 20_000_000_000L;
-
-    /** The number of consecutive attempts that use the context's shorter timeout. */
-    private static final int HASTY_ATTEMPTS = 4;
 
     /** The error text with which Aeron Cluster refuses a session at its limit. */
     private static final String SESSION_LIMIT = "concurrent session limit";
@@ -56,17 +51,16 @@ public final class ClusterLink implements BalancerSession {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final EgressListener egressListener = new Egress();
     private final AgentInvoker conductor;
-    private long jitterState = System.nanoTime() ^ System.identityHashCode(this);
+    private final LoginPace pace;
     private final boolean isDriverOfThisThread;
     private boolean isPolled;
 
     private String endpoints;
     private AeronCluster.AsyncConnect connecting;
     private long connectingSinceNs;
-    private int unansweredAttempts;
+    private boolean isRequestSent;
     private AeronCluster cluster;
     private long retryAtNs = Long.MIN_VALUE;
-    private long retryDelayNs = FIRST_RETRY_NS;
     private long lastSentNs;
     private long nowNs;
     private long malformed;
@@ -90,6 +84,9 @@ public final class ClusterLink implements BalancerSession {
         this.ctx = context.conclude();
         this.endpoints = ctx.ingressEndpoints();
         this.handler = handler;
+        this.pace =
+                new LoginPace(
+                        ctx.hastyAttemptNs(), System.nanoTime() ^ System.identityHashCode(this));
         this.login =
                 ctx.credentialsSupplier() instanceof Login own ? own : new Login(false, () -> null);
         this.conductor = ctx.aeron().conductorAgentInvoker();
@@ -210,8 +207,7 @@ public final class ClusterLink implements BalancerSession {
             seeking = false;
             CloseHelper.quietClose(connecting);
             connecting = null;
-            unansweredAttempts = 0;
-            retryDelayNs = FIRST_RETRY_NS;
+            pace.onSuccess();
         }
     }
 
@@ -282,6 +278,9 @@ public final class ClusterLink implements BalancerSession {
         if (connecting.state().compareTo(State.AWAIT_PUBLICATION_CONNECTED) < 0) {
             // Do not start the timeout while the local driver is still opening the streams.
             connectingSinceNs = nowNs;
+        } else if (!isRequestSent && connecting.state().compareTo(State.POLL_RESPONSE) >= 0) {
+            isRequestSent = true;
+            connectingSinceNs = nowNs;
         }
         final AeronCluster connected;
         try {
@@ -290,11 +289,11 @@ public final class ClusterLink implements BalancerSession {
             failed(ex);
             return 1;
         }
-        if (connected == null && nowNs - connectingSinceNs >= attemptLimitNs()) {
+        if (connected == null && nowNs - connectingSinceNs >= pace.limitNs(isRequestSent)) {
             failed(
                     new TimeoutException(
                             "no node responded to a session request within "
-                                    + TimeUnit.NANOSECONDS.toMillis(attemptLimitNs())
+                                    + TimeUnit.NANOSECONDS.toMillis(pace.limitNs(isRequestSent))
                                     + " ms"));
             return 1;
         }
@@ -322,9 +321,8 @@ public final class ClusterLink implements BalancerSession {
         // This timeout now applies only to reaching a new leader. With hundreds of sessions some
         // are slow, so allow more time rather than lose the session.
         cluster.context().messageTimeoutNs(NEW_LEADER_NS);
-        unansweredAttempts = 0;
+        pace.onSuccess();
         sessionsTaken = false;
-        retryDelayNs = FIRST_RETRY_NS;
         lastSentNs = nowNs;
         sessions++;
         resumption = login.resumption();
@@ -334,19 +332,9 @@ public final class ClusterLink implements BalancerSession {
         return 1;
     }
 
-    /**
-     * Returns the timeout of a connection attempt: short at first, then longer for an overloaded
-     * leader. It starts once the streams are open, or else the many peers of one driver would keep
-     * abandoning streams that it has only just opened.
-     */
-    private long attemptLimitNs() {
-        return unansweredAttempts < HASTY_ATTEMPTS
-                ? Math.min(ctx.hastyAttemptNs(), ATTEMPT_NS)
-                : ATTEMPT_NS;
-    }
-
     private void startConnect() {
         login.onAttempt();
+        isRequestSent = false;
         connectingSinceNs = nowNs;
         try {
             connecting =
@@ -365,8 +353,11 @@ public final class ClusterLink implements BalancerSession {
                                                     + ":0|term-length="
                                                     + TERM_LENGTH)
                                     .egressStreamId(SessionCredentials.newAnswerStream())
-                                    .messageTimeoutNs(OPEN_LIMIT_NS + ATTEMPT_NS)
-                                    .newLeaderTimeoutNs(NEW_LEADER_NS)
+                                    .messageTimeoutNs(OPEN_LIMIT_NS + LoginPace.QUEUED_NS)
+                                    .newLeaderTimeoutNs(
+                                            pace.isOfWorker()
+                                                    ? WORKERS_NEW_LEADER_NS
+                                                    : NEW_LEADER_NS)
                                     .credentialsSupplier(ctx.credentialsSupplier())
                                     .errorHandler(ctx.errorHandler())
                                     .egressListener(egressListener));
@@ -380,7 +371,7 @@ public final class ClusterLink implements BalancerSession {
      * for it, and a node that is partitioned from the others is reachable but never responds.
      */
     private String endpointsOfThisAttempt() {
-        return IngressEndpoints.ofTurn(endpoints, unansweredAttempts);
+        return IngressEndpoints.ofTurn(endpoints, pace.unanswered());
     }
 
     private void failed(final RuntimeException ex) {
@@ -388,17 +379,13 @@ public final class ClusterLink implements BalancerSession {
         final String refusal = login.refusal();
         lastFailure = refusal.isEmpty() ? String.valueOf(ex.getMessage()) : refusal;
         sessionsTaken = lastFailure.contains(SESSION_LIMIT) || login.isTurnedAway();
-        if (!sessionsTaken && refusal.isEmpty()) {
-            unansweredAttempts++;
-        }
         CloseHelper.quietClose(connecting);
         connecting = null;
-        retryAtNs = nowNs + around(retryDelayNs);
-        // A peer that still has a session retries slowly, so as not to add to an overload.
-        retryDelayNs =
-                cluster == null
-                        ? Math.min(2 * retryDelayNs, LONGEST_RETRY_NS)
-                        : LONGEST_SEEK_RETRY_NS;
+        retryAtNs =
+                nowNs
+                        + pace.onFailure(
+                                sessionsTaken || !refusal.isEmpty(),
+                                cluster != null && isRequestSent);
         if (refusal.isEmpty()) {
             ctx.errorHandler().onError(ex);
         } else if (cluster == null) {
@@ -413,17 +400,8 @@ public final class ClusterLink implements BalancerSession {
         CloseHelper.quietClose(cluster);
         cluster = null;
         seeking = false;
-        retryDelayNs = FIRST_RETRY_NS;
-        retryAtNs = nowNs + around(FIRST_RETRY_NS);
+        retryAtNs = nowNs + pace.onDisconnected();
         handler.onDisconnected(nowNs);
-    }
-
-    /** Adds up to a quarter of jitter either way, because all peers lose a leader together. */
-    private long around(final long durationNs) {
-        jitterState += SplitMix.STEP;
-        return durationNs
-                - durationNs / 4
-                + Long.remainderUnsigned(SplitMix.mix(jitterState), durationNs / 2 + 1);
     }
 
     private final class Egress implements EgressListener {

@@ -11,8 +11,10 @@ import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.berth.node.member.NodeAccess;
+import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.ResumeSessionDecoder;
 import io.berth.transport.AeronFields;
+import io.berth.wire.Grant;
 import io.berth.wire.SessionCredentials;
 import java.security.MessageDigest;
 import java.util.UUID;
@@ -21,8 +23,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Binds each session to its peer's publication. Aeron trusts the session id in a message, and ids
- * are sequential, so anyone could otherwise impersonate a logged-in operator. Runs on the consensus
- * thread and costs one lookup per message.
+ * are sequential, so anyone could otherwise impersonate a logged-in operator. It also paces logins.
+ * Runs on the consensus thread and costs one lookup per message.
  */
 public final class IngressGuard implements ControlledFragmentHandler {
     /** The offset of the session id in every ingress message except the connect request. */
@@ -39,6 +41,9 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private final Long2ObjectHashMap<Image> images = new Long2ObjectHashMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SessionConnectRequestDecoder request = new SessionConnectRequestDecoder();
+    private final LoginWindow workerLogins = new LoginWindow();
+    private final LoginWindow otherLogins = new LoginWindow();
+    private LoginWindow window;
     private ControlledFragmentHandler consensus;
     private Image requester;
     private String responseChannel = "";
@@ -68,7 +73,14 @@ public final class IngressGuard implements ControlledFragmentHandler {
     void bindToRequest(final long sessionId) {
         if (requester != null) {
             bind(sessionId, requester);
+            window.begin(sessionId, System.nanoTime());
         }
+    }
+
+    /** Makes room for another login, because this one was refused or has sent its first message. */
+    void onLoginOver(final long sessionId) {
+        workerLogins.finish(sessionId);
+        otherLogins.finish(sessionId);
     }
 
     /** Binds a session to an image and unbinds its earlier session, which bounds the map. */
@@ -80,10 +92,27 @@ public final class IngressGuard implements ControlledFragmentHandler {
     @Override
     public Action onFragment(
             final DirectBuffer buffer, final int offset, final int length, final Header frame) {
-        return length >= SESSION_ID + Long.BYTES
-                        && passes(buffer, offset, length, (Image) frame.context())
-                ? consensus.onFragment(buffer, offset, length, frame)
-                : Action.CONTINUE;
+        final Image image = (Image) frame.context();
+        if (length < SESSION_ID + Long.BYTES || !passes(buffer, offset, length, image)) {
+            return Action.CONTINUE;
+        }
+        // A request that must wait stays in its sender's stream, where it costs the leader nothing.
+        final boolean waits =
+                header.wrap(buffer, offset).templateId() == SessionConnectRequestDecoder.TEMPLATE_ID
+                        && window.isFull(System.nanoTime());
+        return waits ? Action.ABORT : consensus.onFragment(buffer, offset, length, frame);
+    }
+
+    private LoginWindow windowOfRequest() {
+        final byte[] credentials = new byte[request.encodedCredentialsLength()];
+        request.getEncodedCredentials(credentials, 0, credentials.length);
+        final Grant grant = access.inForce().find(SessionCredentials.keyOf(credentials));
+        final boolean isWorker =
+                !SessionCredentials.isCaller(credentials)
+                        && (grant == null
+                                ? !SessionCredentials.isOperator(credentials)
+                                : grant.role() == KeyRole.WORKER);
+        return isWorker ? workerLogins : otherLogins;
     }
 
     private boolean passes(
@@ -98,13 +127,18 @@ public final class IngressGuard implements ControlledFragmentHandler {
                 return false;
             }
             responseChannel = request.wrapAndApplyHeader(buffer, offset, header).responseChannel();
-            return true;
+            window = windowOfRequest();
+            // A sender that has closed its stream has given up.
+            return image.endOfStreamPosition() == Long.MAX_VALUE;
         }
         if (header.templateId() == ChallengeResponseDecoder.TEMPLATE_ID
                 && !holdsItsTexts(length, 1)) {
             return false;
         }
         final long sessionId = buffer.getLong(offset + SESSION_ID, MessageHeaderDecoder.BYTE_ORDER);
+        if (header.templateId() != ChallengeResponseDecoder.TEMPLATE_ID) {
+            onLoginOver(sessionId);
+        }
         if (length == RESUME_LENGTH
                 && header.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
                 && header.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH).templateId()

@@ -197,9 +197,9 @@ public final class SessionAuthenticator implements Authenticator {
     }
 
     /** Sends the reason for a refusal as a challenge. The peer's response leads to rejection. */
-    private static void tell(
-            final SessionProxy session, final Applicant applicant, final byte[] why) {
+    private void tell(final SessionProxy session, final Applicant applicant, final byte[] why) {
         if (session.challenge(why)) {
+            guard.onLoginOver(session.sessionId());
             applicant.nonce = null;
             applicant.ticketHash = null;
         }

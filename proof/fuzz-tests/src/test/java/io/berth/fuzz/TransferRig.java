@@ -349,7 +349,7 @@ final class TransferRig {
         }
 
         @Override
-        public void reconnect() {}
+        public void seekSession() {}
 
         @Override
         public void halt(final HaltReason reason) {}

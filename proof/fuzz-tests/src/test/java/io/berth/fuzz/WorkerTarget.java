@@ -246,7 +246,7 @@ public final class WorkerTarget implements WorkerOutput, SandboxRuntime {
     }
 
     @Override
-    public void reconnect() {}
+    public void seekSession() {}
 
     @Override
     public boolean sendToCaller(final long replyTo, final DirectBuffer message, final int length) {

@@ -233,7 +233,7 @@ final class SmallWorker extends SmallPeer implements WorkerOutput, RunningWorker
     }
 
     @Override
-    public void reconnect() {
+    public void seekSession() {
         reconnects = true;
     }
 

@@ -41,6 +41,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     private boolean running;
     private long stalledUntilNs = -1;
     private boolean connecting;
+    private boolean isSeeking;
     private SimulatedSession session;
 
     SimulatedProcess(
@@ -221,6 +222,13 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
         connect();
     }
 
+    /** Starts or abandons the search for a session that replaces the current one. */
+    protected void seek(final boolean isWanted) {
+        isSeeking = isWanted;
+        connecting &= isWanted || session == null;
+        connect();
+    }
+
     /** Drops the session on this side. The leader notices only at the session timeout. */
     public final void loseSessionUnnoticed() {
         final SimulatedSession lost = session;
@@ -229,7 +237,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     }
 
     private void connect() {
-        if (!connecting && running) {
+        if (!connecting && running && (session == null || isSeeking)) {
             connecting = true;
             cluster.connect(this);
         }
@@ -241,6 +249,10 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
             cluster.ownerDied(opened);
             return;
         }
+        if (session != null) {
+            cluster.closeByOwner(session);
+        }
+        isSeeking = false;
         connecting = false;
         session = opened;
         receive(

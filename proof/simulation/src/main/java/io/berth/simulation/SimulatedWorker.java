@@ -302,8 +302,13 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
     }
 
     @Override
-    public void reconnect() {
-        later(0, this::replaceSession);
+    public void seekSession() {
+        seek(true);
+    }
+
+    @Override
+    public void keepSession() {
+        seek(false);
     }
 
     @Override

@@ -165,7 +165,7 @@ public final class WorkerAgent implements Agent {
                                 .errorHandler(balancerLog),
                         introduction);
         transport.connect(link, payloads);
-        introduction.connect(link, transport::reconnect);
+        introduction.connect(link, () -> link.reconnect(clock.nanoTime()));
         counters = new WorkerCounters(aeron, protocol, payloads, link, errors::get);
         sandboxListener = protocol;
     }

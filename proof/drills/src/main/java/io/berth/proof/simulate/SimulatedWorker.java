@@ -161,7 +161,7 @@ final class SimulatedWorker implements WorkerOutput {
     }
 
     @Override
-    public void reconnect() {
+    public void seekSession() {
         throw new IllegalStateException("the balancer did not respond to worker " + endpoint);
     }
 

@@ -15,6 +15,7 @@ final class Registration {
     final WorkerObserver observer;
     final WorkerCounts counts = new WorkerCounts();
     final Lease lease = new Lease();
+    final SessionWatch watch;
 
     /** The shared buffer for messages to the balancer; each is sent before the next is encoded. */
     final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
@@ -52,6 +53,7 @@ final class Registration {
         this.settings = settings;
         this.output = output;
         this.observer = observer;
+        watch = new SessionWatch(output);
     }
 
     /**
@@ -65,6 +67,20 @@ final class Registration {
 
     boolean hearsLeader(final long nowNs) {
         return state == RegistrationState.REGISTERED && lease.isAnsweredWithin(nowNs, HEARD_NS);
+    }
+
+    /** Seeks another session if the leader has not responded for too long. */
+    void watchSession(final long nowNs) {
+        if (lease.isForsaken(nowNs) || nowNs - lease.answeredSendNs() >= settings.unansweredNs()) {
+            watch.onSilence(nowNs);
+        }
+    }
+
+    /** Returns the state for observers, to whom a silent session is as good as none. */
+    RegistrationState shownState() {
+        return state == RegistrationState.REGISTERED && watch.isSeeking()
+                ? RegistrationState.DISCONNECTED
+                : state;
     }
 
     void welcomed(final WorkerWelcomeDecoder message) {

@@ -45,8 +45,11 @@ public interface WorkerOutput {
         return true;
     }
 
-    /** Closes the cluster session, which has been silent for too long, and connects again. */
-    void reconnect();
+    /** Starts to open another cluster session, which replaces the silent one once it is open. */
+    void seekSession();
+
+    /** Abandons that search, because the current session has responded. */
+    default void keepSession() {}
 
     /** Reports that the balancer rejected the registration, permanently or for this attempt. */
     default void helloRejected(RejectReason reason) {}

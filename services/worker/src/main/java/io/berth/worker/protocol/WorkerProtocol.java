@@ -129,6 +129,7 @@ public final class WorkerProtocol implements SandboxListener {
     public void onConnected(final long nowNs) {
         connected = true;
         resync.onConnected();
+        registration.watch.onNewSession();
         if (registration.state != RegistrationState.CLEARING
                 && registration.state != RegistrationState.ENDED) {
             registrar.begin(nowNs);
@@ -147,7 +148,9 @@ public final class WorkerProtocol implements SandboxListener {
 
     /** Handles a change of leader within the session. */
     public void onNewLeader(final long nowNs, final long term) {
-        resync.admit(nowNs, term, 0);
+        if (resync.admit(nowNs, term, 0)) {
+            registration.watch.onNewLeader(nowNs);
+        }
     }
 
     // ---- from the balancer
@@ -207,6 +210,7 @@ public final class WorkerProtocol implements SandboxListener {
         }
         registration.state = RegistrationState.REGISTERED;
         registration.welcomed(message);
+        registration.watch.onResponse(nowNs, registrar.firstSentNs());
         registration.lease.granted(registrar.firstSentNs(), message.leaseNs());
         registration.counts.registrations++;
         reports.registered(nowNs, message.resumed() == BooleanType.TRUE);
@@ -227,6 +231,7 @@ public final class WorkerProtocol implements SandboxListener {
         final long retryAfterNs = message.retryAfterNs();
         registration.output.helloRejected(reason);
         registrar.rejected(reason);
+        registration.watch.onResponse(nowNs, registrar.firstSentNs());
         final boolean forGood =
                 reason == RejectReason.MALFORMED
                         || reason == RejectReason.UNSUPPORTED_VERSION
@@ -253,6 +258,7 @@ public final class WorkerProtocol implements SandboxListener {
                 pulseNumber,
                 registration.lease.lastEventIn(pulseNumber));
         resync.answered(pulseNumber);
+        registration.watch.onResponse(nowNs, registration.lease.answeredSendNs());
         pulses.acknowledged(message);
     }
 
@@ -434,7 +440,7 @@ public final class WorkerProtocol implements SandboxListener {
     // ---- accessors, for the same thread only
 
     public RegistrationState state() {
-        return registration.state;
+        return registration.shownState();
     }
 
     public WorkerCounts counts() {
@@ -522,31 +528,18 @@ public final class WorkerProtocol implements SandboxListener {
 
     private int pollGreeting(final long nowNs) {
         if (connected && registrar.isUnanswered(nowNs)) {
-            replaceSession();
-            return 1;
+            registration.watch.onSilence(nowNs);
         }
         return registrar.poll(nowNs);
     }
 
     private int pollRegistered(final long nowNs) {
-        if (registration.lease.isForsaken(nowNs)
-                || nowNs - registration.lease.answeredSendNs()
-                        >= registration.settings.unansweredNs()) {
-            replaceSession();
-            return 1;
-        }
+        registration.watchSession(nowNs);
         int work = resync.poll(nowNs);
         if (!reports.isSending()) {
             work += events.poll(nowNs) + use.poll(nowNs);
         }
         return work + reports.poll(nowNs) + pulses.poll(nowNs, events.lastAdded());
-    }
-
-    private void replaceSession() {
-        connected = false;
-        registration.state = RegistrationState.DISCONNECTED;
-        reports.abandon();
-        registration.output.reconnect();
     }
 
     // ---- incarnations

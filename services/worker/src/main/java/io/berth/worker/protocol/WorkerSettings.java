@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * @param reportIntervalNs the interval between periodic reports.
  * @param resultKeptNs how long a result is kept without an acknowledgement.
  * @param resultBudgetBytes the memory budget for kept results.
- * @param unansweredNs a session that is silent for this long is replaced.
+ * @param unansweredNs another session is sought after this much silence.
  * @param maxPayloadLength the size limit of a payload and of a result.
  * @param maxPendingEvents refusal events are dropped above this many unacknowledged events.
  * @param labels the worker's labels, separated by commas; may be empty.

@@ -87,8 +87,13 @@ public final class WorkerTransport implements WorkerOutput {
     }
 
     @Override
-    public void reconnect() {
-        link.reconnect(clock.nanoTime());
+    public void seekSession() {
+        link.seek(clock.nanoTime());
+    }
+
+    @Override
+    public void keepSession() {
+        link.heard();
     }
 
     @Override

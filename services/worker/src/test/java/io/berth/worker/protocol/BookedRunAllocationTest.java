@@ -130,7 +130,7 @@ class BookedRunAllocationTest implements WorkerOutput, SandboxRuntime {
     public void interrupt(final long sandboxId, final int sandboxSlot, final long token) {}
 
     @Override
-    public void reconnect() {}
+    public void seekSession() {}
 
     @Override
     public void halt(final HaltReason reason) {

@@ -463,7 +463,7 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     }
 
     @Override
-    public void reconnect() {
+    public void seekSession() {
         reconnects++;
     }
 

@@ -310,7 +310,7 @@ class PayloadServerTest {
         }
 
         @Override
-        public void reconnect() {}
+        public void seekSession() {}
 
         @Override
         public boolean sendToCaller(
