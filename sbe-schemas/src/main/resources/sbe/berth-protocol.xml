@@ -444,7 +444,7 @@
   <sbe:message name="LeaderPulse" id="34" sinceVersion="4" description="Answers a Demand without functions. Its sender also gets one after every change of the configuration in this term">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
     <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
-    <field name="changes" id="3" type="uint64" description="within a term, grows whenever the configuration may have changed"/>
+    <field name="lastChange" id="3" type="uint64" description="a log position after which the configuration has not changed"/>
     <field name="outageNs" id="4" type="int64" description="as in SetOutage"/>
     <field name="maxPayloadLength" id="5" type="int32" description="as in InitialiseCell, or the last SetMaxPayload"/>
   </sbe:message>

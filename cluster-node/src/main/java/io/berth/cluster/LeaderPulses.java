@@ -24,7 +24,7 @@ public final class LeaderPulses {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final LeaderPulseEncoder pulse = new LeaderPulseEncoder();
     private final ToIntFunction<MutableDirectBuffer> writer = this::write;
-    private long changes;
+    private long lastChange;
 
     public LeaderPulses(
             final EgressPublisher publisher, final Supplier<ClusterDirectory> directory) {
@@ -43,15 +43,17 @@ public final class LeaderPulses {
         }
     }
 
-    /** Must be called after each entry that may have changed the configuration. */
-    public void onChange() {
-        changes++;
+    /**
+     * Must be called at the start, and after each entry that may have changed the configuration.
+     */
+    public void onChange(final long logPosition) {
+        lastChange = logPosition;
         listeners.forEachLong(sessionId -> publisher.answer(sessionId, writer));
     }
 
     private int write(final MutableDirectBuffer buffer) {
         return pulse.wrapAndApplyHeader(buffer, 0, header)
-                .changes(changes)
+                .lastChange(lastChange)
                 .outageNs(directory.get().outageNs())
                 .maxPayloadLength(directory.get().maxPayloadLength())
                 .limit();

@@ -146,6 +146,7 @@ public final class PlacementClusteredService implements ClusteredService {
         journal = heart.keepJournal();
         demand = new DemandAdapter(journal.showDemand(DemandBoard::new), sessions, this::mayCall);
         pulses = new LeaderPulses(publisher, journal::directory);
+        pulses.onChange(cluster.logPosition());
         nodeMessages =
                 new NodeMessages(
                         publisher,
@@ -227,7 +228,7 @@ public final class PlacementClusteredService implements ClusteredService {
             } else if (access.passes(timestamp, sessionId, buffer, offset, length)) {
                 onMessage(timestamp, sessionId, buffer, offset, length);
                 if (isChange) {
-                    pulses.onChange();
+                    pulses.onChange(cluster.logPosition());
                 }
             }
             settle();

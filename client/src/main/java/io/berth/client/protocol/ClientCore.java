@@ -23,7 +23,7 @@ final class ClientCore {
     final Downloads downloads;
     final DemandReports reports = new DemandReports(this);
     final Pipelines pipelines = new Pipelines(this);
-    final LeaderWatch leader = new LeaderWatch(this);
+    final PulseWatch leader = new PulseWatch(this);
     final StandingRequests standing = new StandingRequests(this);
 
     /** The encoding buffer for messages to the cluster; send each before encoding the next. */

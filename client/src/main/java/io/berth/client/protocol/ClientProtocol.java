@@ -313,6 +313,7 @@ public final class ClientProtocol {
     public void onRefused(final long nowNs, final String advice) {
         core.session.unconnected = EndReason.NOT_ALLOWED;
         core.session.advice = advice;
+        core.leader.onRefused();
         queue.endWaiting(nowNs, EndReason.NOT_ALLOWED);
     }
 

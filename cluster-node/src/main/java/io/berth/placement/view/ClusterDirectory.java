@@ -38,6 +38,11 @@ public final class ClusterDirectory {
      */
     public record Provisioned(String tenant, String name, long memoryMb) {}
 
+    /** Creates a directory for a simulation, which does not ask for {@link #entries}. */
+    public ClusterDirectory(final PlacementCore core) {
+        this(core, null);
+    }
+
     ClusterDirectory(final PlacementCore core, final LogEntries entries) {
         this.entries = entries;
         state = core.state;

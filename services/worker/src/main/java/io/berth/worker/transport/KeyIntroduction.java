@@ -35,6 +35,9 @@ public final class KeyIntroduction implements ClusterLinkHandler {
 
     private static final int MAX_KEYS = 16;
 
+    /** A session that is silent for this long during the check is replaced. */
+    private static final long SILENCE_NS = 30_000_000_000L;
+
     private final ClusterLinkHandler next;
     private final KeyFile keys;
     private final String workerName;
@@ -60,6 +63,7 @@ public final class KeyIntroduction implements ClusterLinkHandler {
     private long answeredTerm = -1;
     private int unanswered;
     private long nextSendNs;
+    private long heardNs;
 
     /**
      * @param next is notified of a session once the leader has accepted the key.
@@ -107,6 +111,8 @@ public final class KeyIntroduction implements ClusterLinkHandler {
             reconnect.run(); // a key added meanwhile takes effect only in a new session
         } else if (unanswered >= MAX_UNANSWERED && answeredTerm != term) {
             introduced(nowNs);
+        } else if (nowNs - heardNs >= SILENCE_NS) {
+            reconnect.run();
         } else if (link.offer(buffer, 0, encode())) {
             unanswered++;
             nextSendNs = nowNs + REPEAT_NS;
@@ -147,6 +153,7 @@ public final class KeyIntroduction implements ClusterLinkHandler {
 
     private void ask(final long nowNs, final long leadershipTermId) {
         term = leadershipTermId;
+        heardNs = nowNs;
         unanswered = 0;
         isAnswered = false;
         nextSendNs = nowNs;
@@ -203,6 +210,7 @@ public final class KeyIntroduction implements ClusterLinkHandler {
         answer.wrapAndApplyHeader(from, offset, received);
         if (answer.nonce() == sessionId && isConnected) {
             answeredTerm = term;
+            heardNs = nowNs;
             isAnswered = true;
             onFinding(nowNs, answer.finding());
         }

@@ -8,7 +8,7 @@ import io.berth.schemas.protocol.MessageHeaderDecoder;
  * Asks the leader for a pulse every second, if the client has standing bookings. The pulse's egress
  * number reveals lost messages, so idle bookings and aliases need no checks of their own.
  */
-final class LeaderWatch {
+final class PulseWatch {
     private static final long INTERVAL_NS = 1_000_000_000L;
 
     /** Missed pulses are counted instead of time, so that a pause of this process is no outage. */
@@ -18,19 +18,23 @@ final class LeaderWatch {
     private final DemandEncoder request = new DemandEncoder();
     private final LeaderPulseDecoder pulse = new LeaderPulseDecoder();
     private long dueNs = Long.MIN_VALUE;
-    private long sessionId;
-    private long term;
-    private long changes = -1;
+    private long cellEpoch;
+    private long lastChange = -1;
 
     /** Other threads read this. */
     volatile LeaderContact contact = LeaderContact.NONE;
 
-    LeaderWatch(final ClientCore core) {
+    PulseWatch(final ClientCore core) {
         this.core = core;
     }
 
     boolean hasPolicy() {
         return contact.outageNs() > 0;
+    }
+
+    /** A cluster that refuses this client's key is not away. */
+    void onRefused() {
+        contact = new LeaderContact(contact.heardNs(), contact.generation(), 0);
     }
 
     long nextWakeNs() {
@@ -57,12 +61,9 @@ final class LeaderWatch {
         if (core.session.accept(nowNs, pulse.term(), pulse.egressNumber())
                 && core.settings.standingBookings()) {
             final boolean isSame =
-                    sessionId == core.session.sessionId
-                            && term == pulse.term()
-                            && changes == pulse.changes();
-            sessionId = core.session.sessionId;
-            term = pulse.term();
-            changes = pulse.changes();
+                    cellEpoch == core.session.cellEpoch && lastChange == pulse.lastChange();
+            cellEpoch = core.session.cellEpoch;
+            lastChange = pulse.lastChange();
             contact =
                     new LeaderContact(
                             nowNs, contact.generation() + (isSame ? 0 : 1), pulse.outageNs());
