@@ -190,7 +190,8 @@ public final class Checker implements EntryObserver {
                 checkVersion(slot, step);
             }
         }
-        if (world.tampering.asksTheTwin()) {
+        // The reference model has no standing bookings.
+        if (world.tampering.asksTheTwin() && !world.settings.outages()) {
             twin.onEntry(step.entry(), outputs, step.before(), view);
         }
         checkForgotten(step);

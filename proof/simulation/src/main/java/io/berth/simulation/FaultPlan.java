@@ -103,6 +103,14 @@ final class FaultPlan {
                             world.operator::changeDocument)
                     .next(1);
         }
+        if (world.settings.outages()) {
+            world.operator.setOutage(Outages.LONGEST_POLICY_NS);
+            new Stream(
+                            "outage",
+                            random -> random.between(SECOND, 30 * SECOND),
+                            new Outages(world)::actAtRandom)
+                    .next(1);
+        }
         if (world.settings.restores()) {
             final Restores restores = new Restores(world);
             new Stream(

@@ -4,6 +4,7 @@ import io.berth.demand.DemandBoard;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.snapshot.SnapshotLoader;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.simulation.model.Call;
 import io.berth.simulation.model.CheckFailure;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ public final class RecordedHeart {
             new CallRecorder<>(PlacementOutput.class);
     private final PlacementStateMachine machine = new PlacementStateMachine(recorder.target());
     final DemandBoard demand = machine.newReader(DemandBoard::new);
+    final ClusterDirectory directory = machine.newReader(ClusterDirectory::new);
 
     /** Returns a new state machine loaded from the records of a snapshot. */
     public static RecordedHeart loadedFrom(final List<byte[]> records) {

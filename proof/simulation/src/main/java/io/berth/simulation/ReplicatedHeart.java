@@ -1,6 +1,7 @@
 package io.berth.simulation;
 
 import io.berth.demand.DemandBoard;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.simulation.model.Call;
 import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.model.SimulationRandom;
@@ -254,5 +255,9 @@ public final class ReplicatedHeart {
 
     DemandBoard demand() {
         return first.demand;
+    }
+
+    ClusterDirectory directory() {
+        return first.directory;
     }
 }

@@ -109,7 +109,8 @@ final class RestoreChecker {
                 continue;
             }
             for (final SandboxRun run : worker.sandboxes().runs()) {
-                if (!tokens.containsKey(run.token)) {
+                // Half of each limit is set aside for standing runs.
+                if (!tokens.containsKey(run.token) && !run.isStanding) {
                     throw new CheckFailure(
                             worker.name()
                                     + " still runs token "

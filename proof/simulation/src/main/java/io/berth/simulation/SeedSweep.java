@@ -17,16 +17,23 @@ public final class SeedSweep {
      *
      * @param restores whether older snapshots are occasionally restored.
      * @param bookings whether clients use bookings in every seed instead of half of them.
+     * @param outages whether the cluster has an outage policy.
      */
     public record Plan(
-            long firstSeed, long seeds, int entries, boolean restores, boolean bookings) {
+            long firstSeed,
+            long seeds,
+            int entries,
+            boolean restores,
+            boolean bookings,
+            boolean outages) {
         SimulationSettings settings(final long number) {
             final SimulationSettings settings =
                     SimulationSettings.withSeed(firstSeed + number)
                             .withEntries(entries)
                             .withTraceLines(0);
             return (restores ? settings.withRestores() : settings)
-                    .withBookings(bookings || settings.bookings());
+                    .withBookings(bookings || settings.bookings())
+                    .withOutages(outages);
         }
     }
 

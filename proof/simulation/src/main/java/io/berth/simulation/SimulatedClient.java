@@ -231,7 +231,8 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
                 new ClientProtocol(
                         ClientSettings.defaults()
                                 .withSlots(slots, !isPlain && random.perMille(300) ? 0 : 64)
-                                .withBookings(world.settings.bookings()),
+                                .withBookings(world.settings.bookings())
+                                .with(draft -> draft.standingBookings = world.settings.outages()),
                         this,
                         entropy::nextLong);
     }

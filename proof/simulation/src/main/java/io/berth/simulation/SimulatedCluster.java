@@ -256,7 +256,7 @@ public final class SimulatedCluster {
         time.after(
                 random.between(MS, 50 * MS),
                 () -> {
-                    if (!leaderUp) {
+                    if (!leaderUp || owner.isCutOff()) {
                         time.after(random.between(100 * MS, SECOND), owner::onConnectFailed);
                         return;
                     }
@@ -366,6 +366,11 @@ public final class SimulatedCluster {
                         for (final byte[] advice :
                                 wire.advise(heart.demand(), term, session.id, demand)) {
                             post(session, entry.get(0), advice, 0);
+                        }
+                        final byte[] pulse =
+                                wire.pulse(heart.directory(), term, session.id, demand);
+                        if (pulse != null) {
+                            post(session, entry.get(0), pulse, session.nextEgressNumber(term));
                         }
                     }
                 });

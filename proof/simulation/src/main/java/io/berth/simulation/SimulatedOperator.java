@@ -32,6 +32,7 @@ import io.berth.placement.message.OperatorRequests.RestoreZone;
 import io.berth.placement.message.OperatorRequests.SetBookings;
 import io.berth.placement.message.OperatorRequests.SetLease;
 import io.berth.placement.message.OperatorRequests.SetMaxPayload;
+import io.berth.placement.message.OperatorRequests.SetOutage;
 import io.berth.placement.message.OperatorRequests.SetPerSandbox;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
@@ -128,6 +129,11 @@ final class SimulatedOperator extends SimulatedProcess {
         final String document = digests.get(act.below(digests.size()));
         say((session, id) -> new SetTenantDocument(session, id, tenant, expected, document));
         say((session, id) -> new DescribeTenantDocument(session, id, tenant));
+    }
+
+    void setOutage(final long outageNs) {
+        longestLeaseNs = Math.max(longestLeaseNs, outageNs);
+        say((session, id) -> new SetOutage(session, id, outageNs));
     }
 
     /** Returns the longest lease requested so far, or 0 if none was. */

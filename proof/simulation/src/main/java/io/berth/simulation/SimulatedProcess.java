@@ -42,6 +42,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     private long stalledUntilNs = -1;
     private boolean connecting;
     private boolean isSeeking;
+    private long cutOffUntilNs;
     private SimulatedSession session;
 
     SimulatedProcess(
@@ -108,6 +109,25 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     /** The open session, or null. */
     final SimulatedSession session() {
         return session;
+    }
+
+    /**
+     * Separates the process from the nodes, but not from clients and workers. Its session does not
+     * survive.
+     */
+    void cutOff(final long durationNs) {
+        trace.add(name, () -> "is cut off for " + durationNs / MS + "ms");
+        cutOffUntilNs = Math.max(cutOffUntilNs, time.nowNs() + durationNs);
+        if (session != null) {
+            final SimulatedSession lost = session;
+            lost.openForOwner = false;
+            time.after(Math.min(durationNs, 10 * SECOND), () -> onSessionLost(lost));
+        }
+    }
+
+    @Override
+    public boolean isCutOff() {
+        return time.nowNs() < cutOffUntilNs;
     }
 
     // ---- lifecycle

@@ -27,6 +27,9 @@ final class SimulatedSession {
         /** Returns whether the process sends keep-alives and reads incoming messages. */
         boolean isResponsive();
 
+        /** Whether nothing passes between the owner and the nodes. */
+        boolean isCutOff();
+
         String name();
 
         /** Returns the newest schema version that the owner announces. */

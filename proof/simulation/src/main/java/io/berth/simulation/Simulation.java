@@ -161,6 +161,9 @@ public final class Simulation {
     /** Periodically undrains all workers, because the operator may be without a session. */
     private void putBackIntoUse() {
         world.operator.putBackIntoUse();
+        if (world.settings.outages()) {
+            world.operator.setOutage(0);
+        }
         world.time.after(15 * SECOND, this::putBackIntoUse);
     }
 

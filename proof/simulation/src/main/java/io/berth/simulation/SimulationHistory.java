@@ -80,6 +80,7 @@ public record SimulationHistory(
                         fields.option("versions"),
                         fields.option("cpus"),
                         fields.option("upgrade"),
+                        fields.option("outages"),
                         ActSelection.ofStreams(fields.acts()));
         fields.truth("wire"); // Only validated: every run now encodes its messages.
         return new SimulationHistory(

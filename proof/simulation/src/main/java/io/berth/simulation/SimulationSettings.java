@@ -20,6 +20,8 @@ import io.berth.simulation.workload.Mix;
  * @param versions whether versions are published and called, also through aliases.
  * @param cpus whether workers have CPUs and report their load.
  * @param upgrade whether the cluster starts at feature level 2 and is later raised to 3.
+ * @param outages whether clients hold standing bookings, and are cut off from the nodes with
+ *     workers.
  * @param acts the planned actions that are performed.
  */
 public record SimulationSettings(
@@ -42,6 +44,7 @@ public record SimulationSettings(
         boolean versions,
         boolean cpus,
         boolean upgrade,
+        boolean outages,
         ActSelection acts) {
     private static final int WALK_EVERY = 16;
 
@@ -136,6 +139,10 @@ public record SimulationSettings(
         return copy().with(copy -> copy.mix = other);
     }
 
+    public SimulationSettings withOutages(final boolean wanted) {
+        return withBookings(bookings || wanted).copy().with(copy -> copy.outages = wanted);
+    }
+
     public SimulationSettings withRestores() {
         return copy().with(copy -> copy.restores = true);
     }
@@ -182,6 +189,7 @@ public record SimulationSettings(
                 + " --entries "
                 + entries
                 + (bookings ? " --bookings" : "")
+                + (outages ? " --outages" : "")
                 + (restores ? " --restores" : "");
     }
 
@@ -206,6 +214,7 @@ public record SimulationSettings(
         copy.versions = versions;
         copy.cpus = cpus;
         copy.upgrade = upgrade;
+        copy.outages = outages;
         copy.acts = acts;
         return copy;
     }
@@ -231,6 +240,7 @@ public record SimulationSettings(
         private boolean versions;
         private boolean cpus;
         private boolean upgrade;
+        private boolean outages;
         private ActSelection acts = ActSelection.ALL;
 
         private SimulationSettings with(final java.util.function.Consumer<Copy> change) {
@@ -255,6 +265,7 @@ public record SimulationSettings(
                     versions,
                     cpus,
                     upgrade,
+                    outages,
                     acts);
         }
     }

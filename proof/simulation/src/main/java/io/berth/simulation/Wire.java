@@ -8,12 +8,14 @@ import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.EgressPublisher;
 import io.berth.cluster.EgressSessions;
 import io.berth.cluster.IngressAdapter;
+import io.berth.cluster.LeaderPulses;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.ServiceEvents;
 import io.berth.demand.DemandBoard;
 import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.simulation.model.Call;
 import io.berth.simulation.model.CheckFailure;
@@ -159,7 +161,17 @@ public final class Wire {
         sent.clear();
     }
 
-    /** Reads a balancer message's number, which follows the header and the term. */
+    /** Returns the leader's pulse if the Demand message asks for one, or else null. */
+    byte[] pulse(
+            final ClusterDirectory directory,
+            final long ofTerm,
+            final long sessionId,
+            final byte[] demand) {
+        begin(ofTerm);
+        new LeaderPulses(publisher, () -> directory).onDemand(sessionId, checked(demand), 0);
+        return sent.get(sessionId);
+    }
+
     /** Returns the leader's responses to a Demand message. */
     List<byte[]> advise(
             final DemandBoard board, final long ofTerm, final long sessionId, final byte[] demand) {

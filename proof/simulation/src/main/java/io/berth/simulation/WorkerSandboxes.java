@@ -158,6 +158,7 @@ public abstract class WorkerSandboxes implements SandboxRuntime {
                         payload.getLong(0));
         sandbox.slots[slot].resultLength =
                 (int) Math.max(CallBytes.HEAD, CallBytes.wordOf(payload));
+        sandbox.slots[slot].isStanding = BookingMark.isStanding(run.payloadLength());
         beginning = run;
         beginningLength = input.payloadLength();
         onRun(sandbox, sandbox.slots[slot], run.timeoutNs());

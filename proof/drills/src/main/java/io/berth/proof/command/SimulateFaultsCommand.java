@@ -78,6 +78,12 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
     private boolean restores;
 
     @Option(
+            names = "--outages",
+            description =
+                    "Give clients standing bookings, and cut clients and workers off from the nodes for up to twice the outage policy.")
+    private boolean outages;
+
+    @Option(
             names = "--bookings",
             description = "Use bookings in every seed (default: in half of the seeds).")
     private boolean bookings;
@@ -146,7 +152,7 @@ public final class SimulateFaultsCommand extends ReportingCommand implements Pro
         final ProgressLine progress = output.progress();
         final SeedSweep sweep =
                 new SeedSweep(
-                        new SeedSweep.Plan(seed, seeds, entries, restores, bookings),
+                        new SeedSweep.Plan(seed, seeds, entries, restores, bookings, outages),
                         tampering,
                         failure -> onFailure(failure, progress));
         final CountDownLatch done = new CountDownLatch(1);

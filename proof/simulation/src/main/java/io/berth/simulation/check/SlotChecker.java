@@ -247,7 +247,9 @@ public final class SlotChecker {
         return false;
     }
 
-    /** Checks that a starting run holds its slot and that its worker was not declared lost. */
+    /**
+     * Checks that a starting run holds its slot. Only a standing one may start on a lost worker.
+     */
     public void checkBegin(final RunningWorker worker, final SandboxRun run) {
         final HeldSlot slot = held.get(run.token);
         final boolean right =
@@ -256,7 +258,7 @@ public final class SlotChecker {
                         && slot.sandboxSlot() == run.slot
                         && slot.incarnation() == worker.incarnation()
                         && slot.functionId() == run.functionId
-                        && !wasLost(run.token);
+                        && (run.isStanding || !wasLost(run.token));
         if (!right) {
             throw new CheckFailure(
                     worker.name()

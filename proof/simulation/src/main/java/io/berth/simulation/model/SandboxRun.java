@@ -22,6 +22,9 @@ public final class SandboxRun {
     /** Whether the run will never end by itself. */
     public boolean endless;
 
+    /** Whether the run is under a standing booking, and so may begin on a dead worker. */
+    public boolean isStanding;
+
     /** The time at which the run times out, on its worker's clock. */
     public long dueNs;
 
