@@ -37,7 +37,31 @@ public final class EndText {
                 addLimit(line, ", ", rejection.reason(), function, rejection);
             }
         }
+        if (end == ClientEnd.NOT_RUN && !meaningOf(reason).isEmpty()) {
+            line.append(line.indexOf(": ") < 0 ? ": " : "; ").append(meaningOf(reason));
+        }
         return line.toString();
+    }
+
+    /** Explains a reason that is not about the function, or returns "" for any other. */
+    private static String meaningOf(final EndReason reason) {
+        return switch (reason) {
+            case UNKNOWN_CLIENT, BAD_SECRET ->
+                    "the client lost its registration with the cluster; send the call again";
+            case WORKER_LOST -> "its worker was lost before the call began; send the call again";
+            case CLIENT_CLOSED -> "the client was closed before the call began";
+            case TOO_MANY_CLIENTS ->
+                    "the cluster has no room for another client; see 'berth cluster status'";
+            case NOT_INITIALISED -> "the cluster is still starting";
+            case CELL_HELD -> "the cluster accepts no calls until its recovery is complete";
+            case CELL_EPOCH_BEHIND ->
+                    "the cluster has lost part of its history; see 'berth cluster status'";
+            case UNSUPPORTED_VERSION, OTHER ->
+                    "the client and the nodes run different versions of Berth";
+            case INTERNAL, MALFORMED, BAD_SLOT, ID_REUSED, STALE_SEQUENCE ->
+                    "the cluster could not process the request; see the leader's log";
+            default -> "";
+        };
     }
 
     private static void addRejection(
@@ -117,7 +141,8 @@ public final class EndText {
                             + of
                             + " sandboxes that its rate allows";
             case START_FAILED -> failedStarts(rejection);
-            case NO_LABELLED_WORKER -> "no worker has the labels of function " + function;
+            case NO_LABELLED_WORKER ->
+                    "no connected worker has the runtime and any labels of function " + function;
             case NO_CAPACITY -> noCapacity(rejection);
             case PAYLOAD_TOO_LARGE ->
                     "at most "

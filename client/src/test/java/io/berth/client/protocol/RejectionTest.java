@@ -109,7 +109,8 @@ class RejectionTest {
                 RejectReason.SCALE_UP_RATE,
                 none);
         assertTold(
-                "NOT_RUN(NO_LABELLED_WORKER): no worker has the labels of function shop/cart",
+                "NOT_RUN(NO_LABELLED_WORKER): no connected worker has the runtime and any labels"
+                        + " of function shop/cart",
                 RejectReason.NO_LABELLED_WORKER,
                 none);
         assertTold("NOT_RUN(INVALID_ARGUMENT)", RejectReason.INVALID_ARGUMENT, none);
@@ -202,5 +203,18 @@ class RejectionTest {
                         "invoke client=77 0/1 function=5 deadline=350000000 payload=1 flags=1"
                                 + " priority=1 zone=255"),
                 world.out.take());
+    }
+
+    @Test
+    void shouldExplainALostRegistrationAndInviteNoRetryOfACallThatMayHaveRun() {
+        assertEquals(
+                "NOT_RUN(UNKNOWN_CLIENT): the client lost its registration with the cluster;"
+                        + " send the call again",
+                EndText.of(
+                        ClientEnd.NOT_RUN, EndReason.UNKNOWN_CLIENT, "shop/cart", new Rejection()));
+        assertEquals(
+                "UNKNOWN(UNKNOWN_CLIENT)",
+                EndText.of(
+                        ClientEnd.UNKNOWN, EndReason.UNKNOWN_CLIENT, "shop/cart", new Rejection()));
     }
 }
