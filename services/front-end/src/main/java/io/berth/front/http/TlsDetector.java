@@ -3,6 +3,7 @@ package io.berth.front.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
@@ -47,6 +48,8 @@ final class TlsDetector extends ByteToMessageDecoder {
             return;
         }
         onTls.run();
+        final Executor tasks =
+                new HandshakeTasks((DuplexChannel) channel.channel(), handshakes, System::nanoTime);
         // The connection's idle timeout ends a handshake that stalls.
         channel.pipeline()
                 .replace(
@@ -56,7 +59,7 @@ final class TlsDetector extends ByteToMessageDecoder {
                             @Override
                             protected SslHandler newSslHandler(
                                     final SslContext context, final ByteBufAllocator allocator) {
-                                return context.newHandler(allocator, handshakes);
+                                return context.newHandler(allocator, tasks);
                             }
                         });
     }
