@@ -86,6 +86,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final RecursionGuard invoker;
     private final HttpServer server;
     private final CallWarmUp warmUp;
+    private final HealthRoutes health = new HealthRoutes(this, System::nanoTime);
     private final BackgroundThread care = new BackgroundThread("berth-front-care", 0, this::care);
 
     private FrontEnd(final FrontEndSettings settings, final Consumer<String> log) {
@@ -206,7 +207,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         new PageRoutes(cell.anyNode(), control::functionNames, control.sites(), settings.hosts())
                 .addTo(routes);
         new LogsRoutes(new ClusterLogs(nodes), control::functionNames).addTo(routes);
-        HealthRoutes.add(routes, this);
+        health.addTo(routes);
         return routes;
     }
 
@@ -335,6 +336,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
      */
     @Override
     public void close() {
+        server.stopKeepingAlive();
+        if (health.announceStop() && settings.drainNoticeNs() > 0) {
+            log.accept("fails /ready, and keeps serving for " + FrontEndSettings.DRAIN_NOTICE);
+            care.pause(TimeUnit.NANOSECONDS.toMillis(settings.drainNoticeNs()));
+        }
         if (!server.drain(settings.drainNs())) {
             log.accept("cancelling the calls that did not finish within " + FrontEndSettings.DRAIN);
         }

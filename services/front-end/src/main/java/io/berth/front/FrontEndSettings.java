@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param accessKeys the callers' access keys, or null to serve only loopback without keys.
  * @param calls the options, such as timeouts, that apply to every call.
  * @param drainNs how long open requests may take to finish after SIGTERM.
+ * @param drainNoticeNs how long a proxy gets before that to notice that {@code /ready} fails.
  * @param tlsCertificate the certificate file, or null to serve plain HTTP.
  * @param tlsKey the private key file; defaults to the certificate file.
  * @param accessLog the access log file, or null for none.
@@ -47,6 +48,7 @@ public record FrontEndSettings(
         HttpLimits limits,
         InvokeOptions calls,
         long drainNs,
+        long drainNoticeNs,
         Path tlsCertificate,
         Path tlsKey,
         Path accessLog,
@@ -60,6 +62,7 @@ public record FrontEndSettings(
     public static final String KEY = "berth.front.key";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
     public static final String DRAIN = "berth.front.drain";
+    public static final String DRAIN_NOTICE = "berth.front.drain.notice";
     public static final String TLS_CERTIFICATE = "berth.front.tls.certificate";
     public static final String TLS_KEY = "berth.front.tls.key";
     public static final String TLS_DIRECTORY = "berth.front.tls.directory";
@@ -71,6 +74,9 @@ public record FrontEndSettings(
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long DAY = TimeUnit.DAYS.toNanos(1);
+
+    /** By default, HAProxy needs three failed checks, two seconds apart. */
+    private static final long NOTICE_NS = 10 * SECOND;
 
     private enum Switch {
         OFF,
@@ -101,6 +107,7 @@ public record FrontEndSettings(
                                 TLS_CERTIFICATE,
                                 "the PEM file of the certificate for "
                                         + (tlsKey == null ? "the API's host" : TLS_KEY));
+        final long drainNs = properties.durationNs(DRAIN, 60 * SECOND, 0, DAY);
         final FrontEndSettings settings =
                 new FrontEndSettings(
                         address(properties),
@@ -121,7 +128,9 @@ public record FrontEndSettings(
                                 properties.durationNs(
                                         "berth.front.idle.timeout", 120 * SECOND, SECOND, DAY)),
                         calls(properties),
-                        properties.durationNs(DRAIN, 60 * SECOND, 0, DAY),
+                        drainNs,
+                        properties.durationNs(
+                                DRAIN_NOTICE, drainNs < NOTICE_NS ? 0 : NOTICE_NS, 0, DAY),
                         certificate,
                         tlsKey == null ? certificate : tlsKey,
                         properties.path(ACCESS_LOG),

@@ -2,6 +2,7 @@ package io.berth.front;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.metrics.MetricsServer;
@@ -10,21 +11,52 @@ import io.berth.metrics.Samples;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Serves {@code /live}, {@code /ready} and {@code /metrics} without a key: none names a tenant. */
 final class HealthRoutes {
-    private HealthRoutes() {}
+    private static final long CHECKED_NS = TimeUnit.MINUTES.toNanos(1);
 
-    static void add(final Routes routes, final Monitored process) {
+    private final Monitored process;
+    private final LongSupplier clock;
+    private long lastPassedNs;
+    private long previousPassedNs;
+    private boolean isStopping;
+
+    HealthRoutes(final Monitored process, final LongSupplier clock) {
+        this.process = process;
+        this.clock = clock;
+        lastPassedNs = clock.getAsLong() - CHECKED_NS;
+        previousPassedNs = lastPassedNs;
+    }
+
+    void addTo(final Routes routes) {
         routes.add("GET", "/live", request -> judge("live", process.whyNotLive()))
                 .open()
                 .allowsPlainText();
-        routes.add("GET", "/ready", request -> judge("ready", process.whyNotReady()))
-                .open()
-                .allowsPlainText();
+        routes.add("GET", "/ready", this::ready).open().allowsPlainText();
         routes.addWithOwnThread("GET", "/metrics", request -> metrics(process))
                 .open()
                 .allowsPlainText();
+    }
+
+    private synchronized CompletableFuture<Response> ready(final Request request) {
+        final String whyNot = isStopping ? "it is stopping" : process.whyNotReady();
+        if (whyNot == null) {
+            previousPassedNs = lastPassedNs;
+            lastPassedNs = clock.getAsLong();
+        }
+        return judge("ready", whyNot);
+    }
+
+    /**
+     * Fails {@code /ready} from now on, and returns whether a proxy checks it. A script that waits
+     * for the start ends at its first success, but a proxy asks again.
+     */
+    synchronized boolean announceStop() {
+        isStopping = true;
+        return clock.getAsLong() - previousPassedNs < CHECKED_NS;
     }
 
     private static CompletableFuture<Response> judge(final String what, final String whyNot) {

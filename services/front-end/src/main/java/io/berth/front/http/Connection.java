@@ -376,6 +376,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (!isOldHttp) {
             headers.add(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         }
+        isLast |= traffic.isStopping;
         if (isLast) {
             headers.add(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         }

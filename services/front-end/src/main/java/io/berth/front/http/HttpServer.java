@@ -141,6 +141,14 @@ public final class HttpServer implements AutoCloseable {
         channel.pipeline().addLast(new BoundedDecoder(), new HttpResponseEncoder(), connection);
     }
 
+    /**
+     * Ends each connection after its next response. Closing an idle connection instead would lose a
+     * request that is already on its way.
+     */
+    public void stopKeepingAlive() {
+        traffic.isStopping = true;
+    }
+
     /** Stops accepting requests and waits for those in flight. Returns false on timeout. */
     public boolean drain(final long limitNs) {
         if (listener != null) {

@@ -29,6 +29,9 @@ final class Traffic {
     final TenantShares bodyBytes;
     final Account withoutTenant;
 
+    /** Whether every response ends its connection, because the server is about to stop. */
+    volatile boolean isStopping;
+
     private final HttpLimits limits;
     private final TenantShares claimed;
     private final Map<String, RejectionPace> rejections = new ConcurrentHashMap<>();

@@ -249,6 +249,22 @@ class HttpServerTest {
     }
 
     @Test
+    void shouldServeOneMoreRequestOnEachConnectionBeforeItStops() throws Exception {
+        serve(Served.ROOMY);
+        final Peer kept = served.connect();
+        kept.send(request("POST /echo", "first")).answer();
+
+        served.server.stopKeepingAlive();
+
+        for (final Peer peer : List.of(kept, served.connect())) {
+            final Peer.Answer answer = peer.send(request("POST /echo", "last")).answer();
+            assertEquals("200 last", answer.summary());
+            assertEquals("close", answer.headers().get("Connection"));
+            assertEquals("", peer.rest());
+        }
+    }
+
+    @Test
     void shouldAnswerWhatItHasWhenItDrains() throws Exception {
         serve(Served.ROOMY);
         final Peer idle = served.connect();

@@ -303,6 +303,7 @@ class TlsTest {
                 Served.ROOMY,
                 InvokeOptions.defaults(),
                 0,
+                0,
                 install("ec.crt", "crt"),
                 install("ec.key", "key"),
                 null,

@@ -1,0 +1,64 @@
+package io.berth.front;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.front.http.Routes;
+import io.berth.front.http.Served;
+import io.berth.metrics.Monitored;
+import io.berth.metrics.Samples;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HealthRoutesTest implements Monitored {
+    private volatile long nowNs;
+    private final HealthRoutes health = new HealthRoutes(this, () -> nowNs);
+    private Served served;
+
+    @Override
+    public String whyNotLive() {
+        return null;
+    }
+
+    @Override
+    public String whyNotReady() {
+        return null;
+    }
+
+    @Override
+    public void collect(final Samples samples) {}
+
+    @BeforeEach
+    void serve() throws IOException {
+        final Routes routes = new Routes();
+        health.addTo(routes);
+        served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
+    }
+
+    @AfterEach
+    void close() {
+        served.close();
+    }
+
+    private String get(final String path) throws IOException {
+        return served.ask("GET " + path, "").summary().strip();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "1, 0, false", "2, 59, true", "2, 60, false"})
+    void shouldTurnUnreadyWhenStoppingAndWaitOnlyForAProxy(
+            final int checks, final int secondsAgo, final boolean waits) throws IOException {
+        for (int i = 0; i < checks; i++) {
+            assertEquals("200 ready", get("/ready"));
+        }
+        nowNs = TimeUnit.SECONDS.toNanos(secondsAgo);
+
+        assertEquals(waits, health.announceStop());
+        assertEquals("503 not ready: it is stopping", get("/ready"));
+        assertEquals("200 live", get("/live"));
+    }
+}
