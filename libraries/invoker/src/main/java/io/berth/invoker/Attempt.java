@@ -130,6 +130,10 @@ final class Attempt<T> {
     }
 
     private void look(final long afterMs) {
+        if (front.isLeaderAway.getAsBoolean()) {
+            then(CompletableFuture.completedFuture(AttemptStatus.NONE), this::onDoubt);
+            return;
+        }
         final long reachMs = ageMs() + afterMs + (isClear ? PATIENCE_MS : sinceFirstMs);
         then(
                 front.lookout.look(
@@ -166,7 +170,9 @@ final class Attempt<T> {
             sendWith(0); // a worker that refuses the run reports when it joined
         } else if (isClear && call.attempt() == 0 && !wasHeldBack) {
             sendWith(roster); // most unnumbered requests are first attempts: don't refuse them
-        } else if (sighting.kind() == Kind.SILENT && ageMs() - heardMs < PATIENCE_MS) {
+        } else if (sighting.kind() == Kind.SILENT
+                && ageMs() - heardMs < PATIENCE_MS
+                && !front.isLeaderAway.getAsBoolean()) {
             look(pauseMs());
         } else if (isClear) {
             throw refused();

@@ -4,6 +4,7 @@ import io.berth.client.InvocationResult;
 import io.berth.client.ResultStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /** Runs at most one attempt of each request. Calls without an SDK invocation id pass through. */
@@ -15,6 +16,7 @@ public final class OnceInvoker implements Invoker {
     private static final long CLOCK_MARGIN_MS = 5_000;
 
     final AttemptLookup lookout;
+    final BooleanSupplier isLeaderAway;
     final NanoClock clock;
     final Refusals refusals = new Refusals();
 
@@ -25,6 +27,16 @@ public final class OnceInvoker implements Invoker {
     private final ResultForm<ResultStream> streamed;
 
     public OnceInvoker(final Invoker cell, final AttemptLookup lookout, final NanoClock clock) {
+        this(cell, lookout, () -> false, clock);
+    }
+
+    /** While {@code isLeaderAway}, attempts neither make lookups nor wait for them to succeed. */
+    public OnceInvoker(
+            final Invoker cell,
+            final AttemptLookup lookout,
+            final BooleanSupplier isLeaderAway,
+            final NanoClock clock) {
+        this.isLeaderAway = isLeaderAway;
         this.lookout = lookout;
         this.clock = clock;
         whole = new ResultForm.Whole(cell);
