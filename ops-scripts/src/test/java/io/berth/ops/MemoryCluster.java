@@ -27,6 +27,7 @@ import io.berth.front.events.EventApi;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Routes;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
 import io.berth.ops.admin.AdminSession;
@@ -97,7 +98,7 @@ final class MemoryCluster implements AutoCloseable {
         catalog = session().catalog(warning -> {});
         final Routes routes = new Routes();
         final EventApi ofEvents = new EventApi(catalog.events.store, catalog::has);
-        new ControlPlane(catalog, line -> {}).addTo(routes, ofEvents, Hosts.LOCAL);
+        new ControlPlane(catalog, LeaderWatch.OFF, line -> {}).addTo(routes, ofEvents, Hosts.LOCAL);
         ofEvents.addTo(routes);
         frontEnd =
                 new io.berth.front.http.HttpServer(

@@ -241,7 +241,11 @@ public final class LocalFrontEnds {
     /** Waits until every front end has a session with the cluster. */
     public void awaitReady() {
         processes.forEach(
-                process -> await(process, "reach the cluster", () -> answers(process, "/ready")));
+                process ->
+                        await(
+                                process,
+                                "reach the cluster",
+                                () -> answers(process, "/ready?strict")));
         cluster.failIfEnded(processes);
     }
 

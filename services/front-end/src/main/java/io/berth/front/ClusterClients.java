@@ -11,6 +11,7 @@ import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.front.http.CurrentRequest;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.invoker.Invoker;
 import java.time.Duration;
 import java.util.Map;
@@ -33,6 +34,8 @@ public final class ClusterClients implements Admin, AutoCloseable {
     private final boolean pipelining;
     private final Consumer<String> log;
     private final BerthClient calls;
+    private final LeaderWatch leader =
+            new LeaderWatch(() -> calls().leaderContact(), System::nanoTime);
     private final ReentrantLock asking = new ReentrantLock(true);
 
     /** Per-tenant locks. Only one thread per tenant waits for {@link #asking}, for fairness. */
@@ -71,13 +74,19 @@ public final class ClusterClients implements Admin, AutoCloseable {
         return calls;
     }
 
+    public LeaderWatch leader() {
+        return leader;
+    }
+
     /**
      * Runs a blocking query on the admin client, one thread at a time.
      *
-     * @throws Failure on a timeout, a denied key or an invalid argument.
+     * @throws Failure while the leader is away, or on a timeout, a denied key or an invalid
+     *     argument.
      */
     @Override
     public <T> T ask(final Function<AdminClient, T> question) {
+        requireLeader();
         final long deadlineNs = System.nanoTime() + QUESTION_LIMIT.toNanos();
         final ReentrantLock turn =
                 turns.computeIfAbsent(TenantPool.currentTenant(), first -> new ReentrantLock(true));
@@ -92,6 +101,7 @@ public final class ClusterClients implements Admin, AutoCloseable {
     private <T> T ask(final Function<AdminClient, T> question, final long deadlineNs) {
         lock(asking, deadlineNs);
         try {
+            requireLeader();
             if (admin == null) {
                 admin = AdminClient.connect(cluster, QUESTION_LIMIT);
             }
@@ -111,6 +121,14 @@ public final class ClusterClients implements Admin, AutoCloseable {
         } finally {
             askedNs = System.nanoTime();
             asking.unlock();
+        }
+    }
+
+    private void requireLeader() {
+        if (leader.isAway()) {
+            throw new Failure(
+                    Failure.Kind.UNAVAILABLE,
+                    "This request cannot be served now: " + LeaderWatch.AWAY + ".");
         }
     }
 

@@ -4,6 +4,7 @@ import io.berth.catalog.Catalog;
 import io.berth.catalog.EventSettings;
 import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
+import io.berth.client.protocol.LeaderContact;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.config.ProcessProperties;
@@ -62,6 +63,7 @@ import org.agrona.CloseHelper;
 /** A running front end: its routes, its HTTP server and its cluster clients. */
 public final class FrontEnd implements Monitored, AutoCloseable {
     private static final long CARE_PERIOD_MS = 1_000;
+    private static final long REFRESH_PERIOD_MS = 250;
     private static final long LAST_ANSWERS_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final FrontEndSettings settings;
@@ -86,8 +88,10 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final RecursionGuard invoker;
     private final HttpServer server;
     private final CallWarmUp warmUp;
-    private final HealthRoutes health = new HealthRoutes(this, System::nanoTime);
+    private final HealthRoutes health;
     private final BackgroundThread care = new BackgroundThread("berth-front-care", 0, this::care);
+    private final BackgroundThread refresher =
+            new BackgroundThread("berth-front-refresh", 0, this::refresh);
 
     private FrontEnd(final FrontEndSettings settings, final Consumer<String> log) {
         this.settings = settings;
@@ -108,7 +112,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         catalog =
                 new Catalog(
                         cell, handle, new EventSettings(handle, Duration.ofSeconds(10), true, log));
-        control = new ControlPlane(catalog, log);
+        control = new ControlPlane(catalog, cell.leader(), log);
+        health = new HealthRoutes(this, this::hasLeader, System::nanoTime);
         nameTenants();
         final Authenticator gate =
                 settings.accessKeys() == null
@@ -176,6 +181,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 new OnceInvoker(
                         spans == null ? slots : new TracingInvoker(slots),
                         new NodeAttemptLookup(nodes),
+                        cell.leader()::isAway,
                         System::nanoTime);
         return new CapacityCheck(once, new WorkerSizes(nodes));
     }
@@ -226,14 +232,22 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             throw ex;
         }
         frontEnd.care.start();
+        frontEnd.refresher.start();
         return frontEnd;
+    }
+
+    private void refresh() {
+        while (!refresher.pause(REFRESH_PERIOD_MS)) {
+            control.refresh();
+        }
     }
 
     private void care() {
         while (!care.pause(CARE_PERIOD_MS)) {
             // Keep the admin session open, or calls of URLs and routes would wait for a new
-            // session.
-            if (control.urls().isInUse() || control.hosts().isInUse()) {
+            // session. After an outage, a new one is quicker than finding that the old one is gone.
+            if (!cell.leader().isAway()
+                    && (control.urls().isInUse() || control.hosts().isInUse())) {
                 cell.keepAlive();
             } else {
                 cell.rest();
@@ -272,11 +286,14 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         return cell.calls().isClosed() ? "its cluster client is closed" : null;
     }
 
+    private boolean hasLeader() {
+        return cell.calls().isAnswered() && !cell.leader().isAway();
+    }
+
     @Override
     public String whyNotReady() {
-        if (!cell.calls().isAnswered()) {
-            return "the cluster does not respond: it is unreachable, has no leader, or does not"
-                    + " know this front end's key";
+        if (!hasLeader() && !cell.leader().isWithinPolicy()) {
+            return HealthRoutes.NO_LEADER;
         }
         return warmUp.ready().isDone() ? null : "it is warming up";
     }
@@ -288,7 +305,14 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         samples.add(
                 "berth_front_ready",
                 "1 if the cluster responds to this front end",
-                cell.calls().isAnswered() ? 1 : 0);
+                hasLeader() ? 1 : 0);
+        final LeaderContact contact = cell.calls().leaderContact();
+        if (contact.outageNs() > 0) {
+            samples.add(
+                    "berth_front_leader_silence_seconds",
+                    "Time since this front end last heard from a leader",
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - contact.heardNs()));
+        }
         if (settings.accessKeys() != null) {
             addFault(samples, "access-keys", settings.accessKeys().isFaulty());
         }
@@ -345,6 +369,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             log.accept("cancelling the calls that did not finish within " + FrontEndSettings.DRAIN);
         }
         care.close();
+        refresher.close();
         warmUp.close();
         secondClient.close();
         cell.close();

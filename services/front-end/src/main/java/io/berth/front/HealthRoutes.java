@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
@@ -12,20 +13,28 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Serves {@code /live}, {@code /ready} and {@code /metrics} without a key: none names a tenant. */
 final class HealthRoutes {
+    static final String NO_LEADER =
+            "the cluster does not respond: it is unreachable, has no leader, or does not"
+                    + " know this front end's key";
+
     private static final long CHECKED_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Monitored process;
+    private final BooleanSupplier hasLeader;
     private final LongSupplier clock;
     private long lastPassedNs;
     private long previousPassedNs;
     private boolean isStopping;
 
-    HealthRoutes(final Monitored process, final LongSupplier clock) {
+    HealthRoutes(
+            final Monitored process, final BooleanSupplier hasLeader, final LongSupplier clock) {
         this.process = process;
+        this.hasLeader = hasLeader;
         this.clock = clock;
         lastPassedNs = clock.getAsLong() - CHECKED_NS;
         previousPassedNs = lastPassedNs;
@@ -43,11 +52,17 @@ final class HealthRoutes {
 
     private synchronized CompletableFuture<Response> ready(final Request request) {
         final String whyNot = isStopping ? "it is stopping" : process.whyNotReady();
-        if (whyNot == null) {
-            previousPassedNs = lastPassedNs;
-            lastPassedNs = clock.getAsLong();
+        if (whyNot != null) {
+            return judge("ready", whyNot);
         }
-        return judge("ready", whyNot);
+        final boolean isAlone = !hasLeader.getAsBoolean();
+        if (isAlone && request.query("strict") != null) {
+            return judge("ready", NO_LEADER);
+        }
+        previousPassedNs = lastPassedNs;
+        lastPassedNs = clock.getAsLong();
+        return judge(
+                isAlone ? "ready for warm functions only: " + LeaderWatch.AWAY : "ready", null);
     }
 
     /**

@@ -11,12 +11,14 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthRoutesTest implements Monitored {
     private volatile long nowNs;
-    private final HealthRoutes health = new HealthRoutes(this, () -> nowNs);
+    private volatile boolean hasLeader = true;
+    private final HealthRoutes health = new HealthRoutes(this, () -> hasLeader, () -> nowNs);
     private Served served;
 
     @Override
@@ -60,5 +62,17 @@ class HealthRoutesTest implements Monitored {
         assertEquals(waits, health.announceStop());
         assertEquals("503 not ready: it is stopping", get("/ready"));
         assertEquals("200 live", get("/live"));
+    }
+
+    @Test
+    void shouldFailOnlyTheStrictCheckWhileItServesWithoutALeader() throws IOException {
+        assertEquals("200 ready", get("/ready?strict"));
+
+        hasLeader = false;
+
+        assertEquals(
+                "200 ready for warm functions only: the cluster has no leader or is unreachable",
+                get("/ready"));
+        assertEquals("503 not ready: " + HealthRoutes.NO_LEADER, get("/ready?strict"));
     }
 }

@@ -37,7 +37,8 @@ class FrontEndProcessTest {
                                 .frontEndProperty("berth.front.begin.timeout", "2s"))) {
             cell.cluster().node(0).signal(Signal.STOP);
             cell.await("a refusal", () -> status(cell, "POST", INVOKE) == 500);
-            cell.await("it not to be ready", () -> status(cell, "GET", "/ready") == 503);
+            cell.await("it not to be ready", () -> status(cell, "GET", "/ready?strict") == 503);
+            assertEquals(200, status(cell, "GET", "/ready"));
             assertEquals(200, status(cell, "GET", "/live"));
             cell.cluster().node(0).signal(Signal.CONT);
             cell.cluster().frontEnds().awaitReady();

@@ -14,7 +14,8 @@ import io.berth.front.http.NameParser;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.RecursionPolicies;
-import io.berth.front.url.Lookups;
+import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.lookup.Lookups;
 import io.berth.front.url.UrlDirectory;
 import java.util.List;
 import java.util.Map;
@@ -35,23 +36,35 @@ public final class ControlPlane {
     private final Consumer<String> log;
 
     /** {@code log} receives a line for each warning about a deployment. */
-    public ControlPlane(final Catalog catalog, final Consumer<String> log) {
+    public ControlPlane(
+            final Catalog catalog, final LeaderWatch leader, final Consumer<String> log) {
         this.log = log;
-        urls = new UrlDirectory(this::findUrl);
+        urls = new UrlDirectory(this::findUrl, leader);
         this.catalog = catalog;
         catalog.onChange(this::forget);
         lists = new FunctionLists(catalog);
-        recursion = new RecursionRoutes(catalog);
+        recursion = new RecursionRoutes(catalog, leader);
         sites = new SiteCatalog(catalog.storage, true);
-        tenants = new Tenants(this::tenantNames);
+        tenants = new Tenants(this::tenantNames, leader);
         hosts =
                 new Lookups<>(
-                        "hosts", TenantHost::tenant, new HostFinder(catalog, lists, sites)::find);
+                        "hosts",
+                        TenantHost::tenant,
+                        new HostFinder(catalog, lists, sites, leader)::find,
+                        leader);
     }
 
     private void forget(final FunctionName function) {
         urls.forget(function);
         hosts.forget(host -> host.tenant().equals(function.tenant()));
+    }
+
+    /** Brings all that calls depend on up to date; see {@link Lookups#refresh}. */
+    public void refresh() {
+        tenants.refresh();
+        hosts.refresh();
+        urls.refresh();
+        recursion.policies.refresh();
     }
 
     /** Returns the tenants' sites. */

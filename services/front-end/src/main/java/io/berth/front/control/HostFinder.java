@@ -12,6 +12,7 @@ import io.berth.front.gateway.ServedSite;
 import io.berth.front.host.HostContent;
 import io.berth.front.host.TenantHost;
 import io.berth.front.http.LambdaError;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.routes.HostNames;
 import io.berth.routes.Site;
 import java.io.IOException;
@@ -31,6 +32,7 @@ final class HostFinder {
     private final Catalog catalog;
     private final FunctionLists lists;
     private final SiteCatalog sites;
+    private final LeaderWatch leader;
     private final Map<String, Sites> byTenant = new ConcurrentHashMap<>();
 
     /** The function last found for a host, which saves listing the tenant's functions. */
@@ -45,10 +47,15 @@ final class HostFinder {
     private record Sites(
             String digest, Map<String, ServedSite> byName, Map<String, ServedSite> byHost) {}
 
-    HostFinder(final Catalog catalog, final FunctionLists lists, final SiteCatalog sites) {
+    HostFinder(
+            final Catalog catalog,
+            final FunctionLists lists,
+            final SiteCatalog sites,
+            final LeaderWatch leader) {
         this.catalog = catalog;
         this.lists = lists;
         this.sites = sites;
+        this.leader = leader;
     }
 
     /** Returns null if the host serves nothing. */
@@ -65,7 +72,8 @@ final class HostFinder {
                                 + host.tenant()
                                 + "': check the name, or let its key own the tenant with 'berth keys add'");
             }
-            throw ex.status() == 500 ? GatewayErrors.of(503, "Service Unavailable") : ex;
+            final String cause = leader.isAway() ? ": " + LeaderWatch.AWAY : "";
+            throw ex.status() == 500 ? GatewayErrors.of(503, "Service Unavailable" + cause) : ex;
         }
     }
 

@@ -10,6 +10,7 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.invoke.RecursionPolicies;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.json.Json;
 
 /** The Lambda API routes for a function's recursion setting, which all its versions share. */
@@ -21,10 +22,11 @@ final class RecursionRoutes {
     private static final String PATH = "/2024-08-31/functions/{name}/recursion-config";
 
     private final Catalog catalog;
-    final RecursionPolicies policies = new RecursionPolicies(this::policyOf);
+    final RecursionPolicies policies;
 
-    RecursionRoutes(final Catalog catalog) {
+    RecursionRoutes(final Catalog catalog, final LeaderWatch leader) {
         this.catalog = catalog;
+        policies = new RecursionPolicies(this::policyOf, leader);
     }
 
     void addTo(final Routes routes) {

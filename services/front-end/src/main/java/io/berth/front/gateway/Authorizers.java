@@ -6,6 +6,8 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import io.berth.client.InvocationResult;
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.invoke.Outcomes;
@@ -202,7 +204,10 @@ final class Authorizers {
     private Verdict verdictOf(
             final Authorizer.Style style, final Invocation call, final InvocationResult result) {
         final LambdaError refusal = Outcomes.refusal(call.function(), result);
-        if (refusal != null && refusal.status() == 429) {
+        if (refusal != null
+                && (refusal.status() == 429
+                        || result.end() == ClientEnd.NOT_RUN
+                                && result.reason() == EndReason.UNAVAILABLE)) {
             throw refusal;
         }
         if (refusal == null && Verdict.isUnauthorized(result.payload())) {

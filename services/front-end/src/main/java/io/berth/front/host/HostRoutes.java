@@ -7,7 +7,7 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
-import io.berth.front.url.Lookups;
+import io.berth.front.lookup.Lookups;
 import io.berth.front.url.UrlRoutes;
 import io.berth.routes.HostNames;
 import io.berth.wire.PayloadLimits;

@@ -1,7 +1,8 @@
 package io.berth.front.host;
 
 import io.berth.concurrent.TenantShares;
-import io.berth.front.url.Lookups;
+import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.lookup.Lookups;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,7 +19,7 @@ public final class Tenants {
     private final Lookups<String, Set<String>> list;
 
     /** {@code cluster} returns the tenants that the front end's key may see, and may block. */
-    public Tenants(final Supplier<Set<String>> cluster) {
+    public Tenants(final Supplier<Set<String>> cluster, final LeaderWatch leader) {
         list =
                 new Lookups<>(
                         "tenants",
@@ -26,7 +27,8 @@ public final class Tenants {
                         key -> {
                             add(cluster.get());
                             return known;
-                        });
+                        },
+                        leader);
     }
 
     /** Adds tenants that the cluster may not have yet, such as those of access keys. */
@@ -43,5 +45,10 @@ public final class Tenants {
         return name == null || isKnown(name)
                 ? CompletableFuture.completedFuture(name == null)
                 : list.find(TenantShares.NO_TENANT).thenApply(names -> !names.contains(name));
+    }
+
+    /** See {@link Lookups#refresh}. */
+    public void refresh() {
+        list.refresh();
     }
 }

@@ -2,48 +2,44 @@ package io.berth.front.invoke;
 
 import io.berth.aws.FunctionName;
 import io.berth.catalog.StoredFunction.Recursion;
-import io.berth.concurrent.TenantPool;
-import java.util.Map;
+import io.berth.front.http.LambdaError;
+import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.lookup.Lookups;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Looks up whether functions may run in a loop, and caches that for a second. Thread-safe. */
+/** Looks up whether functions may run in a loop, through {@link Lookups}. Thread-safe. */
 public final class RecursionPolicies {
 
-    private static final Executor IN_A_SECOND =
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
-
-    private final Function<FunctionName, Recursion> cluster;
-    private final Map<FunctionName, CompletableFuture<Recursion>> cached =
-            new ConcurrentHashMap<>();
-    private final TenantPool lookups = new TenantPool("berth-front-recursion", 2);
+    private final Lookups<FunctionName, Recursion> lookups;
 
     /** {@code cluster} is a blocking lookup. */
-    public RecursionPolicies(final Function<FunctionName, Recursion> cluster) {
-        this.cluster = cluster;
+    public RecursionPolicies(
+            final Function<FunctionName, Recursion> cluster, final LeaderWatch leader) {
+        lookups = new Lookups<>("functions", FunctionName::tenant, cluster, leader);
     }
 
     CompletableFuture<Recursion> find(final FunctionName function) {
-        return cached.computeIfAbsent(function, this::lookUp);
-    }
-
-    private CompletableFuture<Recursion> lookUp(final FunctionName function) {
-        final CompletableFuture<Recursion> policy =
-                CompletableFuture.supplyAsync(
-                        () -> cluster.apply(function), lookups.of(function.tenant()));
-        policy.whenCompleteAsync((any, failure) -> cached.remove(function, policy), IN_A_SECOND);
-        return policy;
+        // With a shared miss budget, one tenant could turn off the check for the others.
+        lookups.addTenants(Set.of(function.tenant()));
+        try {
+            return lookups.find(function);
+        } catch (final LambdaError busy) {
+            return CompletableFuture.failedFuture(busy);
+        }
     }
 
     /** Invalidates the lookups of a function whose setting this front end has changed. */
     public void forget(final FunctionName function) {
-        cached.keySet()
-                .removeIf(
-                        other ->
-                                other.tenant().equals(function.tenant())
-                                        && other.name().equals(function.name()));
+        lookups.forget(
+                other ->
+                        other.tenant().equals(function.tenant())
+                                && other.name().equals(function.name()));
+    }
+
+    /** See {@link Lookups#refresh}. */
+    public void refresh() {
+        lookups.refresh();
     }
 }

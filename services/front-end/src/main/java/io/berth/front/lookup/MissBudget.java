@@ -1,13 +1,13 @@
-package io.berth.front.url;
+package io.berth.front.lookup;
 
 import java.util.concurrent.TimeUnit;
 
 /**
  * Rate-limits lookups that find no function URL or host, because each one adds a Raft log entry.
  */
-final class MissBudget {
-    static final int BURST = 50;
-    static final int PER_SECOND = 5;
+public final class MissBudget {
+    public static final int BURST = 50;
+    public static final int PER_SECOND = 5;
 
     private static final long COST_NS = TimeUnit.SECONDS.toNanos(1) / PER_SECOND;
 

@@ -3,12 +3,13 @@ package io.berth.front.url;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.FunctionName;
+import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.lookup.Lookups;
 import java.security.MessageDigest;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /** Finds the settings of function URLs by their path, through {@link Lookups}. Thread-safe. */
 public final class UrlDirectory {
@@ -20,17 +21,17 @@ public final class UrlDirectory {
     public record Entry(String id, UrlSettings settings) {}
 
     /** {@code cluster} is a blocking lookup that returns null if the function has no URL. */
-    public UrlDirectory(final Function<FunctionName, Entry> cluster) {
-        lookups = new Lookups<>(SUBJECT, FunctionName::tenant, cluster);
+    public UrlDirectory(final Function<FunctionName, Entry> cluster, final LeaderWatch leader) {
+        lookups = new Lookups<>(SUBJECT, FunctionName::tenant, cluster, leader);
     }
 
     UrlDirectory(
             final Function<FunctionName, Entry> cluster,
-            final LongSupplier clock,
+            final LeaderWatch leader,
             final Function<String, Executor> forKnown,
             final Function<String, Executor> forUnknown) {
         lookups =
-                new Lookups<>(SUBJECT, FunctionName::tenant, cluster, clock, forKnown, forUnknown);
+                new Lookups<>(SUBJECT, FunctionName::tenant, cluster, leader, forKnown, forUnknown);
     }
 
     /** See {@link Lookups#addTenants}. */
@@ -59,5 +60,10 @@ public final class UrlDirectory {
                 other ->
                         other.tenant().equals(function.tenant())
                                 && other.name().equals(function.name()));
+    }
+
+    /** See {@link Lookups#refresh}. */
+    public void refresh() {
+        lookups.refresh();
     }
 }

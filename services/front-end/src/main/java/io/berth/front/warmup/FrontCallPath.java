@@ -23,6 +23,7 @@ import io.berth.front.invoke.RecursionGuard;
 import io.berth.front.invoke.RecursionPolicies;
 import io.berth.front.invoke.Streams;
 import io.berth.front.invoke.WorkerSizes;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.front.trace.Tracer;
 import io.berth.front.url.HttpCalls;
 import io.berth.invoker.AttemptLookup;
@@ -151,7 +152,7 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
                         System::nanoTime);
         return new RecursionGuard(
                 new CapacityCheck(once, WorkerSizes.unknown()),
-                new RecursionPolicies(function -> Recursion.ALLOW),
+                new RecursionPolicies(function -> Recursion.ALLOW, LeaderWatch.OFF),
                 (call, result, text) -> {});
     }
 

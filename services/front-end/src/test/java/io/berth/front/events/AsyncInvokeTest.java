@@ -18,6 +18,7 @@ import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.RecursionGuard;
 import io.berth.front.invoke.RecursionPolicies;
 import io.berth.front.invoke.Streams;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.front.trace.Tracer;
 import io.berth.wire.TraceHeader;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class AsyncInvokeTest {
         final RecursionGuard guard =
                 new RecursionGuard(
                         null,
-                        new RecursionPolicies(any -> Recursion.TERMINATE),
+                        new RecursionPolicies(any -> Recursion.TERMINATE, LeaderWatch.OFF),
                         (call, result, text) -> {});
         final Routes routes = new Routes();
         new InvokeRoutes(

@@ -1,7 +1,9 @@
 package io.berth.front.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.client.protocol.EndReason;
 import io.berth.concurrent.TenantShares;
 import io.berth.front.http.Authenticator;
 import io.berth.front.http.Caller;
@@ -299,5 +301,17 @@ class AuthorizersTest implements Authenticator {
                             line, "", "Host: web.shop.localhost", "Connection: close", header));
             return Integer.parseInt(peer.rest().split(" ")[1]);
         }
+    }
+
+    @Test
+    void shouldGiveTheCauseIfAnAuthorizerCannotRunWithoutALeader() throws IOException {
+        protect(PayloadFormat.V1, lambda(Authorizer.Style.TOKEN, 300));
+        front.refusals.put("auth", EndReason.UNAVAILABLE);
+
+        final Peer.Answer answer = front.ask("GET /a", "", TOKEN);
+
+        assertEquals(500, answer.status());
+        assertTrue(answer.body().contains("no leader"), answer::body);
+        assertEquals(List.of("auth"), called());
     }
 }

@@ -18,9 +18,10 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
 import io.berth.front.invoke.Streams;
+import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.lookup.Lookups;
 import io.berth.front.trace.Tracer;
 import io.berth.front.url.HttpCalls;
-import io.berth.front.url.Lookups;
 import io.berth.front.url.UrlDirectory;
 import io.berth.front.url.UrlRoutes;
 import io.berth.front.url.UrlSettings;
@@ -48,9 +49,10 @@ final class ServedHosts implements Invoker, AutoCloseable {
     /** Results by function, with ' for ". One that starts with ! is an error. */
     final Map<String, String> results = new ConcurrentHashMap<>();
 
+    final Map<String, EndReason> refusals = new ConcurrentHashMap<>();
     final AtomicLong nowNs = new AtomicLong();
     final AtomicInteger tenantLists = new AtomicInteger();
-    final Tenants tenants = new Tenants(this::listTenants);
+    final Tenants tenants = new Tenants(this::listTenants, LeaderWatch.OFF);
     volatile boolean isClusterDown;
     final Served served;
     private final Map<String, HostContent> contents = new ConcurrentHashMap<>();
@@ -62,7 +64,8 @@ final class ServedHosts implements Invoker, AutoCloseable {
                             contents.get(
                                     host.tenant()
                                             + '/'
-                                            + (host.label() == null ? host.name() : host.label())));
+                                            + (host.label() == null ? host.name() : host.label())),
+                    LeaderWatch.OFF);
 
     ServedHosts(final Hosts hosts, final Authenticator gate) throws IOException {
         final Routes routes = new Routes();
@@ -89,8 +92,8 @@ final class ServedHosts implements Invoker, AutoCloseable {
                         new UrlDirectory(
                                 function ->
                                         new UrlDirectory.Entry(
-                                                "0".repeat(32),
-                                                new UrlSettings(true, false, null))),
+                                                "0".repeat(32), new UrlSettings(true, false, null)),
+                                LeaderWatch.OFF),
                         http,
                         new Cookies(hosts)::confineOnApi);
         urls.addTo(routes);
@@ -170,12 +173,15 @@ final class ServedHosts implements Invoker, AutoCloseable {
                 results.getOrDefault(
                         call.function().inCluster(),
                         "{'statusCode':200,'body':'" + call.target() + "'}");
-        final boolean isMissing = call.function().name().equals("missing");
+        final EndReason refusal =
+                call.function().name().equals("missing")
+                        ? EndReason.UNKNOWN_FUNCTION
+                        : refusals.get(call.function().name());
         final EndReason reason = result.startsWith("!") ? EndReason.FUNCTION_ERROR : EndReason.NONE;
         return CompletableFuture.completedFuture(
                 new InvocationResult(
-                        isMissing ? ClientEnd.NOT_RUN : ClientEnd.RAN,
-                        isMissing ? EndReason.UNKNOWN_FUNCTION : reason,
+                        refusal != null ? ClientEnd.NOT_RUN : ClientEnd.RAN,
+                        refusal != null ? refusal : reason,
                         result.replaceFirst("^!", "").replace('\'', '"').getBytes(UTF_8),
                         PlacementKind.NONE,
                         0,

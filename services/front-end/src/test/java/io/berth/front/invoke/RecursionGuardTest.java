@@ -8,7 +8,9 @@ import io.berth.catalog.StoredFunction.Recursion;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
+import io.berth.client.protocol.LeaderContact;
 import io.berth.front.http.LambdaError;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
 import io.berth.wire.CallAttributes;
@@ -19,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +31,11 @@ class RecursionGuardTest implements Invoker {
     private final Map<String, Recursion> settings = new ConcurrentHashMap<>();
     private final List<String> lookups = new CopyOnWriteArrayList<>();
     private final List<String> notes = new CopyOnWriteArrayList<>();
-    private final RecursionPolicies policies = new RecursionPolicies(this::lookUp);
+    private volatile long nowNs;
+    private final RecursionPolicies policies =
+            new RecursionPolicies(
+                    this::lookUp,
+                    new LeaderWatch(() -> new LeaderContact(0, 1, Long.MAX_VALUE), () -> nowNs));
     private final RecursionGuard guard =
             new RecursionGuard(this, policies, (call, result, text) -> notes.add(text));
     private volatile String trace;
@@ -121,5 +128,16 @@ class RecursionGuardTest implements Invoker {
     @Test
     void shouldRunCallsWhileTheSettingCannotBeRead() {
         assertEquals(ENDLESS, loop(guard::invoke, "f"));
+    }
+
+    @Test
+    void shouldStopALoopByTheLastKnownSettingWithoutALeader() {
+        settings.put("f", Recursion.TERMINATE);
+        loop(guard::invoke, "f");
+
+        settings.clear();
+        nowNs = TimeUnit.MINUTES.toNanos(4);
+
+        assertEquals(16, loop(guard::invoke, "f"));
     }
 }

@@ -17,6 +17,7 @@ import io.berth.front.http.Served;
 import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.Streams;
 import io.berth.front.invoke.TracingInvoker;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.front.url.HttpCalls;
 import io.berth.front.url.UrlDirectory;
 import io.berth.front.url.UrlRoutes;
@@ -60,7 +61,8 @@ final class TracedRoutes implements Invoker, Authenticator, AutoCloseable {
                 new UrlDirectory(
                         function ->
                                 new UrlDirectory.Entry(
-                                        "0".repeat(32), new UrlSettings(false, false, null)));
+                                        "0".repeat(32), new UrlSettings(false, false, null)),
+                        LeaderWatch.OFF);
         new UrlRoutes(
                         urls,
                         new HttpCalls(

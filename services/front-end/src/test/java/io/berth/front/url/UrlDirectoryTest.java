@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.aws.FunctionName;
+import io.berth.client.protocol.LeaderContact;
 import io.berth.front.http.LambdaError;
+import io.berth.front.lookup.LeaderWatch;
+import io.berth.front.lookup.MissBudget;
 import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,7 +30,7 @@ class UrlDirectoryTest {
     private final UrlDirectory directory =
             new UrlDirectory(
                     this::read,
-                    () -> nowMs * 1_000_000,
+                    new LeaderWatch(() -> LeaderContact.NONE, () -> nowMs * 1_000_000),
                     tenant -> reads::add,
                     tenant -> reads::add);
     private int readCount;

@@ -21,6 +21,7 @@ import io.berth.front.http.Request;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
 import io.berth.front.invoke.Streams;
+import io.berth.front.lookup.LeaderWatch;
 import io.berth.front.trace.Tracer;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
@@ -56,7 +57,8 @@ class UrlRoutesTest implements Invoker, Authenticator {
 
         new UrlRoutes(
                         new UrlDirectory(
-                                function -> new UrlDirectory.Entry("0".repeat(32), settings)),
+                                function -> new UrlDirectory.Entry("0".repeat(32), settings),
+                                LeaderWatch.OFF),
                         new HttpCalls(
                                 this,
                                 new Streams(this, 0),
