@@ -333,7 +333,7 @@ public final class DemandBoard implements DemandView {
                 limit == RejectReason.FUNCTION_CONCURRENCY
                         ? 2
                         : state.tenants.get(entry.tenant, TenantTable.ACTIVE_FUNCTIONS)
-                                + (held == 0 ? 1 : 0);
+                                + (functions.inUse(function) == 0 ? 1 : 0);
         final long ofFunction =
                 Math.min(
                         allowed,

@@ -261,7 +261,15 @@ class WorkerRulesTest {
     private void reportAllRunning(final Cell.Worker big) {
         final java.util.List<Long> slots = new java.util.ArrayList<>();
         cell.machine.forEachHeldSlot(
-                (workerId, incarnation, sandboxId, slot, token, invocation, functionId, state) -> {
+                (workerId,
+                        incarnation,
+                        sandboxId,
+                        slot,
+                        token,
+                        invocation,
+                        functionId,
+                        state,
+                        isStanding) -> {
                     slots.add(sandboxId);
                     slots.add(token);
                     slots.add(token);

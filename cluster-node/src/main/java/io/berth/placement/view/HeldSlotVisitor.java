@@ -14,5 +14,6 @@ public interface HeldSlotVisitor {
             long token,
             long invocationId,
             long functionId,
-            SandboxState sandboxState);
+            SandboxState sandboxState,
+            boolean isStanding);
 }

@@ -36,7 +36,8 @@ public final class StateWalk {
                         state.slots.token(slot),
                         invocation == NONE ? 0 : state.invocationId(invocation),
                         state.functionId(sandboxes.get(i, SandboxTable.FUNCTION)),
-                        SandboxState.get((short) sandboxes.get(i, SandboxTable.STATE)));
+                        SandboxState.get((short) sandboxes.get(i, SandboxTable.STATE)),
+                        state.slots.isStanding(slot));
             }
         }
     }

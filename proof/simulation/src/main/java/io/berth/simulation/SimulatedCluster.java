@@ -247,7 +247,7 @@ public final class SimulatedCluster {
     // ---- sessions
 
     /** Opens a session, or notifies the owner of the failure. */
-    void connect(final SimulatedSession.Owner owner) {
+    void connect(final SimulatedSession.Owner owner, final long loginNs) {
         final SimulationRandom random =
                 SimulationRandom.of(
                         seed,
@@ -266,7 +266,7 @@ public final class SimulatedCluster {
                     sessions.put(session.id, session);
                     egress.put(session.id, new ArrayDeque<>());
                     time.after(
-                            random.between(MS, 20 * MS),
+                            loginNs + random.between(MS, 20 * MS),
                             () -> {
                                 if (session.openForOwner) {
                                     owner.onSessionOpened(session);

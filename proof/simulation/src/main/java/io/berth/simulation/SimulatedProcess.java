@@ -29,6 +29,9 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     /** The schema version that the process announces until its next restart. */
     protected int schemaVersion = PeerVersionDecoder.SCHEMA_VERSION;
 
+    /** The time for which each login waits for its turn. */
+    long loginNs;
+
     private final String name;
     private final long pollIntervalNs;
     private final long clockOffsetNs;
@@ -259,7 +262,7 @@ public abstract class SimulatedProcess implements SimulatedSession.Owner {
     private void connect() {
         if (!connecting && running && (session == null || isSeeking)) {
             connecting = true;
-            cluster.connect(this);
+            cluster.connect(this, loginNs);
         }
     }
 

@@ -71,6 +71,13 @@ final class MutantScenarios {
         TenantScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> tenants(name)));
         DemandScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> demand(name)));
         PipelineScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> pipeline(name)));
+        OutageScenarios.ALL.keySet().forEach(name -> histories.put(name, () -> outage(name)));
+    }
+
+    private void outage(final String name) {
+        final OutageScenarios scenarios = new OutageScenarios(tampering);
+        scenario = scenarios.scenario();
+        scenarios.run(name);
     }
 
     private void pipeline(final String name) {

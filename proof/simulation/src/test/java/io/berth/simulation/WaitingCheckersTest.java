@@ -212,7 +212,9 @@ class WaitingCheckersTest {
     }
 
     private void hold(final long token, final long sandboxId, final long functionId) {
-        held.put(token, new HeldSlot(7, 70, sandboxId, 0, token, 0, functionId, SandboxState.BUSY));
+        held.put(
+                token,
+                new HeldSlot(7, 70, sandboxId, 0, token, 0, functionId, SandboxState.BUSY, false));
     }
 
     private static LiveSandbox idle(final long id, final long functionId) {

@@ -188,7 +188,8 @@ class DaySimulatorTest {
         final List<Long> left = new ArrayList<>();
         machine(simulator).forEachInvocation((id, state, f, c, r, s, token, at) -> left.add(id));
         machine(simulator)
-                .forEachHeldSlot((w, n, sandboxId, s, t, i, f, state) -> left.add(sandboxId));
+                .forEachHeldSlot(
+                        (w, n, sandboxId, s, t, i, f, state, isStanding) -> left.add(sandboxId));
         assertEquals(List.of(), left, run);
     }
 

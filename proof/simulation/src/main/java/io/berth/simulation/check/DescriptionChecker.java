@@ -15,6 +15,8 @@ import io.berth.simulation.view.OpenInvocation;
 import io.berth.simulation.view.StateView;
 import io.berth.simulation.workload.Workload;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** Checks that responses to operator queries match the actual state. */
 public final class DescriptionChecker {
@@ -53,10 +55,11 @@ public final class DescriptionChecker {
         final KnownLimits.Function function = limits.function(shown.functionId());
         check(isSame(function.settings(), shown.settings()), shown, function.settings());
         check(function.version() == shown.version(), shown, function.version());
-        between(
+        checkInFlight(
                 shown.inFlight(),
-                step.before().inFlight(function.id),
-                step.after().inFlight(function.id),
+                step,
+                state -> state.inFlight(function.id),
+                one -> one == function,
                 shown);
         between(
                 shown.queued(),
@@ -139,10 +142,11 @@ public final class DescriptionChecker {
         check(shown.concurrencyLimit() == tenant.concurrencyLimit(), shown, tenant);
         check(shown.weight() == tenant.weight(), shown, tenant);
         check(shown.reserved() == limits.reserved(shown.name()), shown, "reserved");
-        between(
+        checkInFlight(
                 shown.inFlight(),
-                limits.inFlight(shown.name(), step.before()),
-                limits.inFlight(shown.name(), step.after()),
+                step,
+                state -> limits.inFlight(shown.name(), state),
+                one -> one.settings().tenant().equals(shown.name()),
                 shown);
         between(
                 shown.unreservedInFlight(),
@@ -210,5 +214,23 @@ public final class DescriptionChecker {
         if (!right) {
             throw new CheckFailure("a query returned wrong data: " + shown + ", expected " + there);
         }
+    }
+
+    /** Checks a number of calls in flight, which omits the standing slots that are idle. */
+    private void checkInFlight(
+            final long number,
+            final Step step,
+            final ToLongFunction<StateView> held,
+            final Predicate<KnownLimits.Function> matches,
+            final Object shown) {
+        final long before = held.applyAsLong(step.before());
+        final long after = held.applyAsLong(step.after());
+        between(
+                number,
+                Math.min(
+                        before - limits.standing(step.before(), matches),
+                        after - limits.standing(step.after(), matches)),
+                Math.max(before, after),
+                shown);
     }
 }

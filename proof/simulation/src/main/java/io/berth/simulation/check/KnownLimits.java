@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Tracks the functions, limits and policy that were confirmed to operators (rule 38). */
 public final class KnownLimits {
@@ -297,6 +298,13 @@ public final class KnownLimits {
         return state.open().values().stream()
                 .filter(OpenInvocation::isQueued)
                 .filter(one -> tenantOf(one.functionId()).equals(tenant))
+                .count();
+    }
+
+    /** Counts the standing slots of the matching functions. */
+    long standing(final StateView state, final Predicate<Function> matches) {
+        return state.held().values().stream()
+                .filter(slot -> slot.isStanding() && matches.test(function(slot.functionId())))
                 .count();
     }
 }

@@ -88,6 +88,9 @@ public final class SlotChecker {
         for (final HeldSlot slot : now.values()) {
             if (!before.containsKey(slot.token())) {
                 checkGrant(slot, state);
+                if (slot.isStanding()) {
+                    checkStanding(slot, state);
+                }
                 newest = Math.max(newest, slot.token());
             }
             checkOwner(slot);
@@ -196,6 +199,24 @@ public final class SlotChecker {
                 "limit of tenant " + tenant,
                 limits.tenant(tenant).concurrencyLimit(),
                 limits.inFlight(tenant, state),
+                slot);
+    }
+
+    private void checkStanding(final HeldSlot slot, final StateView state) {
+        final KnownLimits.Function function = limits.function(slot.functionId());
+        final String tenant = function.settings().tenant();
+        final boolean isReserved = function.isReserved();
+        checkWithin(
+                "standing half of the limit",
+                (isReserved ? function.settings().reservedConcurrency() : limits.unreserved(tenant))
+                        / 2,
+                limits.standing(
+                        state,
+                        one ->
+                                isReserved
+                                        ? one.base == function.base
+                                        : !one.isReserved()
+                                                && one.settings().tenant().equals(tenant)),
                 slot);
     }
 

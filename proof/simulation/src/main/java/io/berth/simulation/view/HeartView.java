@@ -19,7 +19,15 @@ public final class HeartView {
     public static StateView of(final PlacementStateMachine machine) {
         final List<HeldSlot> held = new ArrayList<>();
         machine.forEachHeldSlot(
-                (workerId, incarnation, sandboxId, slot, token, invocationId, functionId, state) ->
+                (workerId,
+                        incarnation,
+                        sandboxId,
+                        slot,
+                        token,
+                        invocationId,
+                        functionId,
+                        state,
+                        isStanding) ->
                         held.add(
                                 new HeldSlot(
                                         workerId,
@@ -29,7 +37,8 @@ public final class HeartView {
                                         token,
                                         invocationId,
                                         functionId,
-                                        state)));
+                                        state,
+                                        isStanding)));
         final List<OpenInvocation> open = new ArrayList<>();
         machine.forEachInvocation(
                 (id, state, functionId, clientId, requestSlot, sequence, token, deadlineNs) ->

@@ -11,4 +11,5 @@ public record HeldSlot(
         long token,
         long invocationId,
         long functionId,
-        SandboxState state) {}
+        SandboxState state,
+        boolean isStanding) {}

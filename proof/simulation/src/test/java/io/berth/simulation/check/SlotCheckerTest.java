@@ -95,7 +95,8 @@ class SlotCheckerTest {
                         TOKEN,
                         invocationId,
                         HandMadeLog.FUNCTION,
-                        state));
+                        state,
+                        false));
     }
 
     private void events(

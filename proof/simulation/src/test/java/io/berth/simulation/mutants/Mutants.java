@@ -23,6 +23,7 @@ final class Mutants {
                         CpuWaitMutants.all(),
                         DemandMutants.all(),
                         PipelineMutants.all(),
+                        OutageMutants.all(),
                         TenantMutants.all())
                 .flatMap(List::stream)
                 .toList();

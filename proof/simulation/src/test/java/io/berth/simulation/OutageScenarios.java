@@ -1,0 +1,232 @@
+package io.berth.simulation;
+
+import static io.berth.simulation.Scenario.FUNCTION;
+import static io.berth.simulation.model.VirtualTime.MS;
+import static io.berth.simulation.model.VirtualTime.SECOND;
+
+import io.berth.client.protocol.ClientEnd;
+import io.berth.client.protocol.EndReason;
+import io.berth.simulation.model.CheckFailure;
+import io.berth.simulation.model.SimulatedCall;
+import io.berth.simulation.workload.FunctionCatalog;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Scripted histories for rules 66 to 68. Each begins with one lasting booking of a function that
+ * reserves two slots.
+ */
+final class OutageScenarios {
+    static final Map<String, Consumer<OutageScenarios>> ALL =
+            new TreeMap<>(
+                    Map.of(
+                            "all nodes away", OutageScenarios::nodesAway,
+                            "a worker and a client cut off", OutageScenarios::cutOff,
+                            "an outage policy that is lowered", OutageScenarios::lowered,
+                            "a restore that hides a standing booking", OutageScenarios::hidden,
+                            "a lasting booking that is recalled", OutageScenarios::recalled,
+                            "a lasting booking at the limit", OutageScenarios::atLimit,
+                            "a lasting booking that is not used", OutageScenarios::unused,
+                            "a begin timeout without a leader", OutageScenarios::beginTimeout,
+                            "a long election", OutageScenarios::longElection,
+                            "all workers silent", OutageScenarios::massSilence));
+
+    private static final long POLICY_NS = 40 * SECOND;
+
+    private final Scenario scenario;
+    private final World world;
+    private SimulatedWorker host;
+
+    OutageScenarios(final Tampering tampering) {
+        scenario =
+                new Scenario(
+                        Scenario.quiet(2, 3).withOutages(true).withoutCopies(),
+                        any -> any.cluster.becomePunctual(),
+                        10 * MS,
+                        tampering);
+        world = scenario.world();
+    }
+
+    Scenario scenario() {
+        return scenario;
+    }
+
+    void run(final String name) {
+        world.operator.setOutage(POLICY_NS);
+        reserve(2);
+        if (!name.contains("restore")) {
+            warm();
+        }
+        ALL.get(name).accept(this);
+        scenario.finish();
+    }
+
+    private void reserve(final int slots) {
+        world.operator.createFunction(Scenario.settings(slots));
+        scenario.pass(2 * SECOND);
+    }
+
+    private void warm() {
+        scenario.warm().pass(3 * SECOND);
+        host = world.workerAt(scenario.lastPlaced().argument("workerEndpoint"));
+    }
+
+    private SimulatedCall start(final int client) {
+        return world.clients.get(client).call(FUNCTION, 60 * SECOND, 2 * SECOND, false, false);
+    }
+
+    private SimulatedCall call(final int client) {
+        final SimulatedCall call = start(client);
+        scenario.awaitEnd(call);
+        return call;
+    }
+
+    private void servesFor(final int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            require(Scenario.ran(call(0)), "a warm function is not served");
+            scenario.pass(SECOND);
+        }
+    }
+
+    /** Returns how many of two long calls of the second client run at the same time. */
+    private int concurrencyOfOther() {
+        scenario.runsTake(4 * SECOND);
+        final List<SimulatedCall> calls = List.of(start(1), start(1));
+        calls.forEach(scenario::awaitEnd);
+        scenario.runsTake(10 * MS);
+        return (int) calls.stream().filter(Scenario::ran).count();
+    }
+
+    private long sinceStrandedNs() {
+        return world.heart
+                .directory()
+                .sinceStrandedNs(FunctionCatalog.tenantOf(FUNCTION), FUNCTION);
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new CheckFailure(otherwise);
+        }
+    }
+
+    private void nodesAway() {
+        servesFor(3);
+        require(scenario.logged("invoke") == 1, "a warm call needs a log entry");
+        world.cluster.killLeader();
+        world.cluster.closeAllSessionsSoon();
+        servesFor(36);
+        require(
+                start(1).reason == EndReason.UNAVAILABLE,
+                "a call without a booking is not refused at once");
+        scenario.pass(5 * SECOND);
+        require(call(0).end == ClientEnd.NOT_RUN, "a call runs beyond the policy");
+        world.cluster.elect(0);
+        world.cluster.logAllCloses();
+        scenario.pass(5 * SECOND);
+        servesFor(1);
+        require(scenario.said("startSandbox") == 1, "the sandbox was lost");
+    }
+
+    private void cutOffWithClient() {
+        host.cutOff(3 * POLICY_NS);
+        scenario.client().cutOff(3 * POLICY_NS);
+    }
+
+    private void cutOff() {
+        cutOffWithClient();
+        servesFor(30);
+        require(concurrencyOfOther() == 1, "the other side does not get its half of the limit");
+        require(sinceStrandedNs() == 0, "a retry overlooks the dead worker");
+        scenario.pass(25 * SECOND);
+        require(
+                concurrencyOfOther() == 2 && sinceStrandedNs() > 0,
+                "a stranded slot is never freed");
+    }
+
+    private void lowered() {
+        cutOffWithClient();
+        world.operator.setOutage(0);
+        servesFor(30);
+    }
+
+    private void hidden() {
+        world.heart.copy();
+        warm();
+        cutOffWithClient();
+        world.cluster.killLeader();
+        world.cluster.restore(2, world.random("restore"));
+        world.heart.restore(0);
+        world.checker.restored(2);
+        world.cluster.elect(0);
+        servesFor(6);
+        world.operator.raiseCellEpoch(2, 10 * SECOND);
+        servesFor(18);
+        require(
+                concurrencyOfOther() == 1 && sinceStrandedNs() == 0,
+                "a hidden booking is not allowed for");
+        scenario.pass(POLICY_NS);
+        require(concurrencyOfOther() == 2, "the limit stays halved");
+    }
+
+    private void recalled() {
+        reserve(4);
+        require(
+                Scenario.ran(call(1)) && scenario.said("startSandbox") == 1,
+                "an idle booking causes a cold call");
+        scenario.pass(10 * SECOND);
+        world.cluster.killLeader();
+        scenario.pass(10 * SECOND);
+        require(
+                Scenario.ran(call(0)) && Scenario.ran(call(1)),
+                "a recalled booking is not replaced");
+        world.cluster.elect(0);
+    }
+
+    private void atLimit() {
+        require(concurrencyOfOther() == 2, "an idle booking lowers the limit");
+    }
+
+    private void unused() {
+        final long keepAliveNs = Scenario.settings(2).keepAliveNs();
+        scenario.pass(keepAliveNs - 5 * SECOND);
+        require(world.checker.state().held().size() == 1, "a lasting booking ends early");
+        scenario.pass(10 * SECOND);
+        require(world.checker.state().sandboxes().isEmpty(), "a sandbox outlasts its keep-alive");
+    }
+
+    private void beginTimeout() {
+        world.operator.setOutage(0);
+        scenario.pass(2 * SECOND);
+        call(1);
+        world.cluster.killLeader();
+        final SimulatedCall call = start(1);
+        scenario.pass(2_100 * MS);
+        require(call.reason == EndReason.UNAVAILABLE, "a call outlasts its begin timeout");
+        world.cluster.elect(0);
+        scenario.pass(5 * SECOND);
+        require(call.begins == 0, "a refused call runs later");
+    }
+
+    private void longElection() {
+        final List<SimulatedSession> before =
+                world.workers.stream().map(SimulatedWorker::session).toList();
+        world.workers.forEach(worker -> worker.loginNs = SECOND);
+        scenario.changeLeader(15 * SECOND, 0);
+        scenario.pass(10 * SECOND);
+        require(
+                before.equals(world.workers.stream().map(SimulatedWorker::session).toList()),
+                "a worker gives up its session");
+    }
+
+    private void massSilence() {
+        for (int i = 0; i < world.workers.size(); i++) {
+            world.workers.get(i).cutOff((i + 1) * 20 * SECOND);
+        }
+        scenario.pass(70 * SECOND);
+        require(
+                world.workers.stream().allMatch(one -> one.protocol().counts().incarnations == 1),
+                "a silent fleet is declared dead");
+    }
+}
