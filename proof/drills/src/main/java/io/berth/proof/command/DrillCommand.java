@@ -90,6 +90,14 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     private int fleet = SyntheticFleet.MAX_WORKERS;
 
     @Option(
+            names = "--gaps",
+            paramLabel = "SECONDS",
+            split = ",",
+            description =
+                    "Times without a quorum in the drill 'fleet', 1 to 240 each (default: 4,15,60).")
+    private List<Integer> gaps = FleetDrill.GAPS;
+
+    @Option(
             names = "--rounds",
             paramLabel = "N",
             description =
@@ -138,6 +146,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         }
         Checks.range("--rate", rate, 10, 10_000);
         Checks.range("--fleet", fleet, 1, SyntheticFleet.MAX_WORKERS);
+        gaps.forEach(gap -> Checks.range("--gaps", gap, 1, 240));
         Checks.range("--per-sandbox", perSandbox, 1, AdminClient.MAX_PER_SANDBOX);
         Checks.range("--rounds", roundsOr(0), 0, 1_000);
         Checks.check(
@@ -165,7 +174,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     private Drill withOptions(final Drill drill) {
         return switch (drill.name()) {
             case "sessions" -> ClientDrills.sessions(sessions);
-            case FleetDrill.NAME -> FleetDrill.of(fleet);
+            case FleetDrill.NAME -> FleetDrill.of(fleet, gaps);
             case PowerLossDrill.NAME -> PowerLossDrill.of(roundsOr(PowerLossDrill.ROUNDS));
             case CorruptionDrill.NAME -> CorruptionDrill.of(roundsOr(CorruptionDrill.CASES));
             case EventDrills.POWER_LOSS -> EventDrills.powerLoss(roundsOr(EventDrills.ROUNDS));

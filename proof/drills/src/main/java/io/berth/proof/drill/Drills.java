@@ -39,7 +39,7 @@ public final class Drills {
                     WorkerDrills.zoneLoss(),
                     ClientDrills.kill(TEN_S, TEN_S),
                     ClientDrills.sessions(ClientDrills.SESSIONS),
-                    FleetDrill.of(SyntheticFleet.MAX_WORKERS),
+                    FleetDrill.of(SyntheticFleet.MAX_WORKERS, FleetDrill.GAPS),
                     RestoreDrill.of(true),
                     PowerLossDrill.of(PowerLossDrill.ROUNDS),
                     CorruptionDrill.of(CorruptionDrill.CASES),

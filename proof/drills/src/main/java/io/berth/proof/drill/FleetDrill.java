@@ -14,6 +14,7 @@ import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.SyntheticFleet;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.transport.DriverDirectory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -26,16 +27,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Kills the leader of a cluster whose sessions are nearly all taken by workers. */
+/**
+ * Takes the leader, the quorum and then all nodes from a cluster whose sessions are nearly all
+ * taken by workers.
+ */
 public final class FleetDrill {
     public static final String NAME = "fleet";
 
+    /** The default times without a quorum, in seconds. */
+    public static final List<Integer> GAPS = List.of(4, 15, 60);
+
+    private static final long BACK_MS = 5_000;
+    private static final long BACK_WITHOUT_SESSIONS_MS = 15_000;
+    private static final long OPERATOR_MS = 3_000;
     private static final String FUNCTION = "web";
     private static final int FRONT_ENDS = 2;
     private static final int HTTP_CALLS = 50;
-
-    /** Divides the usual call rate, since the workers already keep a small machine busy. */
-    private static final int RATE_DIVISOR = 10;
 
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -43,16 +50,16 @@ public final class FleetDrill {
     private FleetDrill() {}
 
     /** Returns the drill with this many workers, at most {@link SyntheticFleet#MAX_WORKERS}. */
-    public static Drill of(final int workers) {
+    public static Drill of(final int workers, final List<Integer> gaps) {
         return new Drill(
                 NAME,
-                "SIGKILL of the leader with "
+                "loss of the leader, the quorum and all nodes, with "
                         + workers
-                        + " synthetic workers and two front ends: no call fails, no worker or sandbox is lost",
-                ctx -> run(ctx, workers));
+                        + " synthetic workers and two front ends: no warm call fails, no worker or sandbox is lost",
+                ctx -> run(ctx, workers, gaps));
     }
 
-    private static void run(final DrillContext ctx, final int workers) {
+    private static void run(final DrillContext ctx, final int workers, final List<Integer> gaps) {
         ctx.own((AutoCloseable) DriverDirectory::clearAbandoned);
         final LocalCluster cluster =
                 ctx.start(ctx.newCluster().workers(0).frontEnds(FRONT_ENDS).records(false));
@@ -67,7 +74,7 @@ public final class FleetDrill {
                 IntStream.range(0, FRONT_ENDS)
                         .mapToObj(i -> ctx.own(new HttpLoad(cluster.frontEnds().url(i))))
                         .toList();
-        final int rate = Math.max(1, ctx.settings().ratePerSecond() / RATE_DIVISOR);
+        final int rate = ctx.settings().ratePerSecond();
         final DrillLoad load = ctx.loggedLoad(ctx.shape().withRate(rate));
         load.awaitMoreEnds(3 * rate);
         awaitMoreCalls(ctx, callers);
@@ -94,16 +101,79 @@ public final class FleetDrill {
         ctx.measured("elections", ctx.leader().term() - leader.term());
 
         ctx.startAgain(leader.node());
-        callers.forEach(HttpLoad::close);
         ctx.checkAllRan(load);
+        // Calls that need a leader fail in a long gap, but they keep the pressure on its successor.
+        final DrillLoad pressure = ctx.loggedLoad(ctx.shape());
+        gaps.forEach(seconds -> loseQuorum(ctx, fleet, workers, seconds));
+        restartAll(ctx, fleet, workers);
+        pressure.stop();
+        checkNothingLost(ctx, callers, awaitActive(ctx, fleet, workers).equals(before));
+    }
+
+    private static void loseQuorum(
+            final DrillContext ctx,
+            final LocalProcess fleet,
+            final int workers,
+            final int seconds) {
+        ctx.awaitHealthy();
+        final NodeView leader = ctx.leader();
+        final LocalProcess follower =
+                ctx.cluster().node((leader.node() + 1) % ctx.settings().nodes());
+        ctx.step("no quorum for %d s", seconds);
+        ctx.strike(Signal.KILL, List.of(follower, ctx.cluster().node(leader.node())));
+        ctx.pass(Duration.ofSeconds(seconds));
+        ctx.cluster().start(follower);
+        ctx.awaitLeaderAfter(leader.term());
+        recover(ctx, fleet, workers, "gap" + seconds, BACK_MS);
+        ctx.startAgain(leader.node());
+    }
+
+    private static void restartAll(
+            final DrillContext ctx, final LocalProcess fleet, final int workers) {
+        ctx.awaitHealthy();
+        final long term = ctx.leader().term();
+        ctx.step("SIGKILL to all nodes, whose restart closes every session");
+        ctx.killNodes();
+        ctx.cluster().nodes().forEach(ctx.cluster()::start);
+        ctx.awaitLeaderAfter(term);
+        recover(ctx, fleet, workers, "restart", BACK_WITHOUT_SESSIONS_MS);
+    }
+
+    /** Measures the recovery after an election that has just ended. */
+    private static void recover(
+            final DrillContext ctx,
+            final LocalProcess fleet,
+            final int workers,
+            final String name,
+            final long limitMs) {
+        final long electedNs = System.nanoTime();
+        ctx.newOperator().status();
+        final long operatorMs = Harness.msSince(electedNs);
+        // A new leader shows workers as active until they have been silent for 2.5 s.
+        ctx.pass(Duration.ofMillis(2_600));
+        awaitActive(ctx, fleet, workers);
+        final long backMs = Harness.msSince(electedNs);
+        ctx.measured(name + "OperatorMs", operatorMs);
+        ctx.measured(name + "WorkersBackMs", backMs);
+        ctx.checkTime(
+                operatorMs <= OPERATOR_MS, "an operator connects within 3 s", operatorMs + " ms");
+        ctx.checkTime(
+                backMs <= limitMs,
+                "all workers are active within " + limitMs + " ms",
+                backMs + " ms");
+    }
+
+    private static void checkNothingLost(
+            final DrillContext ctx, final List<HttpLoad> callers, final boolean haveSameIds) {
         for (final HttpLoad caller : callers) {
+            caller.close();
             ctx.check(
                     caller.failures.isEmpty(),
                     "every call over HTTP succeeds",
                     caller.failures.peek());
         }
         ctx.check(
-                awaitActive(ctx, fleet, workers).equals(before),
+                haveSameIds,
                 "every worker keeps its ID",
                 "some workers registered again with a new ID");
         final long lost = ctx.operator().status().sandboxesLost();
