@@ -5,12 +5,6 @@ import java.util.Locale;
 
 /** One execution of a function that a worker has started. */
 final class Run {
-    /**
-     * The longest time from a booking's grant to its first run. A booking that its worker does not
-     * confirm is revoked earlier, and every lease is shorter.
-     */
-    private static final long FIRST_RUN_WITHIN_NS = 40_000_000_000L;
-
     final long token;
 
     /** The run number within a booking, or 0 if the placement is for a single run. */
@@ -71,12 +65,7 @@ final class Run {
         beganNs = began.timeNs;
         this.attempt = attempt;
         grantedByNs = attempt == null ? beganNs : Math.min(attempt.placedNs, beganNs);
-        if (number > 0) {
-            // A booking may have been granted before this call was made, for an earlier call.
-            grantedFromNs = beganNs - FIRST_RUN_WITHIN_NS;
-        } else {
-            grantedFromNs = attempt == null ? Long.MIN_VALUE : attempt.call.askedNs;
-        }
+        grantedFromNs = attempt == null ? Long.MIN_VALUE : attempt.call.askedNs;
     }
 
     /** Copies the grant times from the previous run of the same booking. */

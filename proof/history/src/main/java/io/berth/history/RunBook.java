@@ -92,9 +92,12 @@ final class RunBook {
         /** Whether a run in this sandbox was given up, after which no run may start in it. */
         boolean retired;
 
-        Sandbox(final long functionId, final int source) {
+        final long startedNs;
+
+        Sandbox(final long functionId, final int source, final long startedNs) {
             this.functionId = functionId;
             this.source = source;
+            this.startedNs = startedNs;
         }
 
         Slot slot(final int index) {
@@ -130,7 +133,7 @@ final class RunBook {
                     record.b,
                     processes.nameOfSource(record.source));
         }
-        if (sandboxes.put(record.a, new Sandbox(record.b, record.source)) != null) {
+        if (sandboxes.put(record.a, new Sandbox(record.b, record.source, record.timeNs)) != null) {
             violations.add(
                     Promise.LIVE_SANDBOX, record.timeNs, "sandbox %#x started twice", record.a);
         }
@@ -184,6 +187,11 @@ final class RunBook {
                         sandbox == null ? 0 : sandbox.functionId,
                         calls.attempt(record.a, record.e));
         final Run last = sandbox == null ? null : sandbox.slot(record.small).last;
+        if (sandbox != null) {
+            // A standing booking may be granted long before its first call, but only in a free
+            // slot.
+            run.grantedFromNs = last == null ? sandbox.startedNs : last.beganNs;
+        }
         final boolean goesOn =
                 last != null
                         && last.token == run.token

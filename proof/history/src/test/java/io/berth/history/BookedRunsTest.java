@@ -123,9 +123,25 @@ class BookedRunsTest {
     }
 
     @Test
+    void shouldAllowAStandingBookingThatWasUnusedSinceBeforeALimitWasLowered() {
+        limit(1);
+        story.history.pass(240 * Story.SECOND);
+        final long one = booking.leaves(1);
+        final long two = other.leaves(1);
+        booking.begins(1);
+        other.begins(1);
+        booking.ends(1);
+        other.ends(1);
+        booking.isTold(one, 1);
+        other.isTold(two, 1);
+
+        assertEquals(List.of(), check());
+    }
+
+    @Test
     void shouldFindABookingThatWasGrantedOverALimit() {
         limit(1);
-        story.history.pass(60 * Story.SECOND);
+        new Booking(0x8ff, 1).runs(1);
         booking.runs(1);
         other.runs(1);
         final long one = booking.leaves(2);
