@@ -83,6 +83,11 @@ final class SimulateLoadOptions {
             description = "Calls do not set mayWait, as with a front end's default settings.")
     private boolean noWait;
 
+    @Option(
+            names = "--standing-bookings",
+            description = "The clients keep standing bookings, as front ends do; needs --clients.")
+    private boolean standingBookings;
+
     /** Copies these options into a draft whose start-up time is already set. */
     void fill(final DaySettings.Draft draft, final boolean isHot) {
         draft.startCpuNs = startCpu == null ? draft.startUpNs / 2 : startCpu.toNanos();
@@ -94,6 +99,6 @@ final class SimulateLoadOptions {
                         crowdedBy,
                         slowWorkers,
                         slowSpeed);
-        draft.callers = new CallerSettings(clients, callers, !noWait);
+        draft.callers = new CallerSettings(clients, callers, !noWait, standingBookings);
     }
 }

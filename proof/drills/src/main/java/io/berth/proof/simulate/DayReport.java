@@ -113,6 +113,9 @@ public final class DayReport {
                             + " trace only sets the mix of functions%n",
                     callers.callers());
         }
+        if (callers.standingBookings()) {
+            out.println("  the clients keep standing bookings");
+        }
         if (!callers.mayWait()) {
             out.println("  calls do not set mayWait");
         }

@@ -4,6 +4,7 @@ import io.berth.cluster.DemandAdapter;
 import io.berth.cluster.EgressPublisher;
 import io.berth.cluster.EgressSessions;
 import io.berth.cluster.IngressAdapter;
+import io.berth.cluster.LeaderPulses;
 import io.berth.cluster.Outbox;
 import io.berth.cluster.PlacementCertifier;
 import io.berth.cluster.ServiceEvents;
@@ -13,6 +14,7 @@ import io.berth.placement.PlacementStateMachine;
 import io.berth.placement.message.EgressMessage;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorMessages.AdminResult;
+import io.berth.placement.view.ClusterDirectory;
 import io.berth.schemas.protocol.DemandDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -54,6 +56,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
             if (demand.accepts(message, 0, message.capacity(), machine.featureLevel())) {
                 machine.nodeMessage(time.nowNs(), id, DemandDecoder.TEMPLATE_ID);
                 demand.onDemand(id, message, 0);
+                pulses.onDemand(id, message, 0);
             } else {
                 ingress.onMessage(time.nowNs(), id, 0, message, 0, message.capacity());
             }
@@ -68,6 +71,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
     private final EgressPublisher publisher;
     private final IngressAdapter ingress;
     private final DemandAdapter demand;
+    private final LeaderPulses pulses;
     private final List<Session> sessions = new ArrayList<>();
     private long timerId;
     private EgressMessage answer;
@@ -82,6 +86,7 @@ final class SimulatedBalancer implements PlacementOutput, EgressSessions, Servic
         demand =
                 new DemandAdapter(
                         machine.newReader(DemandBoard::new), this, (session, function) -> true);
+        pulses = new LeaderPulses(publisher, () -> machine.newReader(ClusterDirectory::new));
         demand.onNewTerm(TERM);
         publisher.onNewTerm(TERM);
         machine.newTerm(time.nowNs(), TERM, 0, policies.featureLevel());

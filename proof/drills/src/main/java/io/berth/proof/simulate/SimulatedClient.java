@@ -76,6 +76,7 @@ final class SimulatedClient implements ClientOutput {
                             s.slotsWanted = ClientSettings.MAX_SLOTS;
                             s.maxQueuedCalls = MAX_QUEUED_CALLS;
                             s.maxAttempts = 1;
+                            s.standingBookings = callers.standingBookings();
                             if (!callers.hasRealTiming()) {
                                 s.bookings = false;
                                 s.slotsWanted = SLOTS_WITHOUT_BOOKINGS;

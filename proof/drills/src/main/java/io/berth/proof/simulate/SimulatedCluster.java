@@ -3,12 +3,15 @@ package io.berth.proof.simulate;
 import static io.berth.proof.simulate.DaySettings.DAY_NS;
 import static io.berth.proof.simulate.SimulatedBalancer.OPERATOR;
 
+import io.berth.placement.OutagePolicy;
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.SetBookings;
+import io.berth.placement.message.OperatorRequests.SetOutage;
 import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.ClusterSettings;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.proof.trace.Trace;
 import io.berth.proof.trace.TraceFunction;
 import io.berth.schemas.protocol.BookingMode;
@@ -48,6 +51,10 @@ final class SimulatedCluster implements CallTarget {
         balancer = new SimulatedBalancer(fleet, policies);
         balancer.command(new InitialiseCell(OPERATOR, 0, cellSettings()));
         balancer.command(new SetPolicy(OPERATOR, 0, policies.settings()));
+        if (settings.callers().standingBookings()
+                && policies.featureLevel() >= FeatureLevel.OUTAGES) {
+            balancer.command(new SetOutage(OPERATOR, 0, OutagePolicy.DEFAULT_NS));
+        }
         final Map<String, Integer> tenants = new HashMap<>();
         for (int i = 0; i < functionIds.length; i++) {
             final TraceFunction function = trace.functions().get(i);

@@ -187,6 +187,7 @@ class SimulateCommandTest {
                 "--warm-up",
                 "1m");
         assertLine("--clients is 0 to 64", "--clients", "65");
+        assertLine("--standing-bookings needs --clients", "--standing-bookings");
         assertLine("--callers is 0 to 50000", "--callers", "50001");
         assertLine("give only one of TRACE_DIR and --hot-functions", "--hot-functions", "5");
     }
