@@ -70,6 +70,11 @@ public final class DrillClientProcess implements AutoCloseable {
         return set(DrillClientSettings.SLOTS, count);
     }
 
+    /** Makes the client keep standing bookings, as a front end does. */
+    public DrillClientProcess standingBookings() {
+        return set(DrillClientSettings.STANDING, true);
+    }
+
     /** Sets the address at which the nodes reach the client. By default it is detected. */
     public DrillClientProcess egressAddress(final String address) {
         return set(DrillClientSettings.EGRESS_ADDRESS, address);

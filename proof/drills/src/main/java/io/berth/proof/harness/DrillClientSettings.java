@@ -34,7 +34,8 @@ public record DrillClientSettings(
         String function,
         long runNs,
         long deadlineNs,
-        boolean bookings) {
+        boolean bookings,
+        boolean standingBookings) {
     static final String PREFIX = "berth.";
     static final String INGRESS = "berth.cluster.ingress";
     static final String EGRESS_ADDRESS = "berth.client.egress.address";
@@ -51,6 +52,7 @@ public record DrillClientSettings(
     static final String RUN = "berth.drill.run";
     static final String DEADLINE = "berth.drill.deadline";
     static final String BOOKINGS = "berth.drill.bookings";
+    static final String STANDING = "berth.drill.standing";
 
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
@@ -81,7 +83,8 @@ public record DrillClientSettings(
                         properties.requiredText(FUNCTION, "the function to call"),
                         properties.durationNs(RUN, MS, 0, HOUR),
                         properties.durationNs(DEADLINE, 10_000 * MS, MS, HOUR),
-                        Boolean.parseBoolean(properties.text(BOOKINGS, "true")));
+                        Boolean.parseBoolean(properties.text(BOOKINGS, "true")),
+                        Boolean.parseBoolean(properties.text(STANDING, "false")));
         properties.refuseUnknown(PREFIX);
         return settings;
     }

@@ -59,6 +59,10 @@ final class DrillClientThread implements LoadTarget, Runnable {
         driver =
                 ClientDriver.launch(
                         settings.aeronDir().toString(), settings.ingress(), false, errorHandler);
+        final ClientSettings ofSession =
+                ClientSettings.defaults()
+                        .withSlots(settings.slots(), 4 * settings.slots())
+                        .with(s -> s.standingBookings = settings.standingBookings());
         for (int session = first; session < settings.sessions(); session += settings.threads()) {
             final ClientLoadTarget target =
                     new ClientLoadTarget(
@@ -66,10 +70,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
                                     .aeron(driver.aeron())
                                     .ingressEndpoints(settings.ingress())
                                     .egressAddress(settings.egressAddress())
-                                    .settings(
-                                            ClientSettings.defaults()
-                                                    .withSlots(
-                                                            settings.slots(), 4 * settings.slots()))
+                                    .settings(ofSession)
                                     .bookings(settings.bookings())
                                     .errorHandler(errorHandler),
                             Duration.ofNanos(settings.deadlineNs()),

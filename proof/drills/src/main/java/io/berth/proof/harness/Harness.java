@@ -3,7 +3,9 @@ package io.berth.proof.harness;
 import io.berth.bench.latency.RoundRunner;
 import io.berth.client.CellStatus;
 import io.berth.client.FunctionSettings;
+import io.berth.client.InvocationInfo;
 import io.berth.client.WorkerInfo;
+import io.berth.client.protocol.ClientSettings;
 import io.berth.code.FileTrees;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
@@ -30,11 +32,14 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
@@ -192,9 +197,22 @@ public class Harness implements AutoCloseable {
     /** Connects a client that can call these functions and records its calls in the history. */
     public final ClientLoadTarget connect(
             final Duration deadline, final String tenant, final List<String> functions) {
+        return connect(ClientSettings.defaults(), deadline, tenant, functions);
+    }
+
+    /** Connects such a client with these settings. */
+    public final ClientLoadTarget connect(
+            final ClientSettings settings,
+            final Duration deadline,
+            final String tenant,
+            final List<String> functions) {
         final ClientLoadTarget target =
                 new ClientLoadTarget(
-                        cluster().handle(), CONNECT_LIMIT, deadline, cluster.history().newClient());
+                        cluster().handle(),
+                        CONNECT_LIMIT,
+                        deadline,
+                        cluster.history().newClient(),
+                        settings);
         functions.forEach(function -> target.function(tenant, function));
         return target;
     }
@@ -347,6 +365,30 @@ public class Harness implements AutoCloseable {
     /** Waits until every node has caught up with the log. */
     public final void awaitHealthy() {
         IntStream.range(0, cluster().nodes().size()).forEach(this::awaitCaughtUp);
+    }
+
+    /** Waits until this many functions of the tenant are each booked by this many clients. */
+    public final void awaitBookings(final String tenant, final int functions, final int clients) {
+        await(
+                "%d clients to book %d functions".formatted(clients, functions),
+                () -> {
+                    pass(OFTEN);
+                    return bookers(tenant).values().stream()
+                                    .filter(ids -> ids.size() >= clients)
+                                    .count()
+                            >= functions;
+                });
+    }
+
+    /** Returns the IDs of the clients that hold a booking, by function ID. */
+    private Map<Long, Set<Long>> bookers(final String tenant) {
+        return operator().listInvocations().stream()
+                .filter(call -> call.tenant().equals(tenant) && call.clientId() != 0)
+                .filter(call -> call.booking() != null && !call.booking().ending())
+                .collect(
+                        Collectors.groupingBy(
+                                InvocationInfo::functionId,
+                                Collectors.mapping(InvocationInfo::clientId, Collectors.toSet())));
     }
 
     // ---- fault injection

@@ -56,13 +56,20 @@ public final class ClientLoadTarget implements LoadTarget {
             final Duration connectTimeout,
             final Duration deadline,
             final History history) {
+        this(cluster, connectTimeout, deadline, history, ClientSettings.defaults());
+    }
+
+    /** Connects with these settings, except for the numbers of request slots and functions. */
+    public ClientLoadTarget(
+            final ClusterHandle cluster,
+            final Duration connectTimeout,
+            final Duration deadline,
+            final History history,
+            final ClientSettings settings) {
         this(
                 cluster.invokeContext()
                         .runsDriver(true)
-                        .settings(
-                                ClientSettings.defaults()
-                                        .withSlots(SLOTS, SLOTS)
-                                        .withFunctions(MAX_FUNCTIONS)),
+                        .settings(settings.withSlots(SLOTS, SLOTS).withFunctions(MAX_FUNCTIONS)),
                 deadline,
                 new CallRecorder(history),
                 history);
