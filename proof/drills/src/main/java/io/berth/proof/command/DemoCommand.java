@@ -20,13 +20,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Replays a real cloud's load on a local cluster and kills the leader, in about a minute.",
+            "Replays a real cloud's load on a local cluster and kills the leader, then all nodes.",
             "Starts nodes and workers on this machine and replays part of a public trace. Kills"
                     + " the leader halfway, restarts it, and accounts for every invocation."
-                    + " Removes the cluster afterwards.",
+                    + " Then kills all nodes for 10 s under a steady load, and reports what was"
+                    + " served. Takes about 90 s, and removes the cluster afterwards.",
             "Exits with 1 if an invocation is lost, a slot is granted twice, the nodes' digests"
                     + " differ, the recorded history violates a guarantee, or fewer than 99.5 %%"
-                    + " of the invocations complete."
+                    + " of the invocations, or of the warm calls without nodes, complete."
         })
 public final class DemoCommand extends ReportingCommand implements ProofCommand {
     private static final long MINUTE_MS = 60_000;
@@ -76,7 +77,7 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
             description = "Failover timeouts: default or fast (default: ${DEFAULT-VALUE}).")
     private String failoverProfile;
 
-    @Option(names = "--no-kill", hidden = true, description = "Do not kill the leader.")
+    @Option(names = "--no-kill", hidden = true, description = "Do not kill any node.")
     private boolean noKill;
 
     @Option(

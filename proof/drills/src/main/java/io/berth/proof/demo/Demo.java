@@ -1,6 +1,7 @@
 package io.berth.proof.demo;
 
 import io.berth.client.CellStatus;
+import io.berth.client.InvokeClientContext;
 import io.berth.client.WorkerInfo;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
 
 /**
  * Replays a public cloud trace on a local cluster for about a minute, kills the leader halfway, and
- * reports the outcome of every invocation.
+ * reports the outcome of every invocation. Then it takes all nodes away.
  */
 public final class Demo extends Harness {
     private static final int NODES = 3;
@@ -50,7 +51,7 @@ public final class Demo extends Harness {
     private long shownBegun;
 
     /**
-     * @param kills whether the leader is killed halfway.
+     * @param kills whether the leader is killed halfway, and all nodes at the end.
      * @param directory where logs and data are kept, or null for a temporary directory.
      */
     public Demo(
@@ -113,6 +114,10 @@ public final class Demo extends Harness {
                 "all invocations have finished; %d slots are still in use and %d"
                         + " invocations are queued, after %d Raft log entries",
                 status.inFlight(), status.queued(), status.entries());
+        final OutageReport outage =
+                kills && new InvokeClientContext().bookings()
+                        ? new DemoOutage().run(this)
+                        : OutageReport.NONE;
         return new DemoReport(
                 plan.size(),
                 tally,
@@ -121,7 +126,8 @@ public final class Demo extends Harness {
                 judge(true),
                 NODES,
                 WORKERS,
-                evenness);
+                evenness,
+                outage);
     }
 
     private void awaitLoad(final String what, final BooleanSupplier condition) {

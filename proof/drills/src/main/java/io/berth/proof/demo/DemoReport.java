@@ -18,6 +18,7 @@ import java.util.Map;
  * @param failoverGapMs the longest time around the kill in which calls waited but none was placed.
  * @param soundness the checks of the cluster at the end.
  * @param evenness how evenly the workers' modelled CPUs were loaded.
+ * @param outage the calls without any node, which are not part of the replay's counts.
  */
 public record DemoReport(
         int invocations,
@@ -27,7 +28,8 @@ public record DemoReport(
         Soundness soundness,
         int nodes,
         int workers,
-        Evenness evenness) {
+        Evenness evenness,
+        OutageReport outage) {
     private static final double LEAST_COMPLETED = 0.995;
 
     private int unanswered() {
@@ -58,7 +60,11 @@ public record DemoReport(
                 .unless(
                         invocations > 0 && tally.completed() >= LEAST_COMPLETED * invocations,
                         "only %s of %s invocations completed"
-                                .formatted(tally.completed(), invocations));
+                                .formatted(tally.completed(), invocations))
+                .unless(
+                        outage.warmServed() >= LEAST_COMPLETED * outage.warmCalls(),
+                        "only %s of %s warm calls were served without nodes"
+                                .formatted(outage.warmServed(), outage.warmCalls()));
     }
 
     public Map<String, Object> toMap() {
@@ -80,6 +86,7 @@ public record DemoReport(
         map.put("nodes", nodes);
         map.put("workers", workers);
         map.put("modelledLoad", evenness.toMap());
+        map.put("outage", outage);
         return map;
     }
 
@@ -124,6 +131,7 @@ public record DemoReport(
                 leaderKills == 0 ? "0" : "%d; placements paused for %d ms",
                 leaderKills,
                 failoverGapMs);
+        printOutage(out);
         line(
                 out,
                 "state digests",
@@ -132,6 +140,24 @@ public record DemoReport(
                         : "not confirmed equal on all nodes");
         out.println("  " + soundness.history().toText());
         line(out, "machine", "%s", Machine.describe());
+    }
+
+    private void printOutage(final PrintStream out) {
+        if (outage.lengthMs() > 0) {
+            line(
+                    out,
+                    "without nodes",
+                    "%d of %d further calls of warm functions were served in %d s",
+                    outage.warmServed(),
+                    outage.warmCalls(),
+                    outage.lengthMs() / 1_000);
+            line(
+                    out,
+                    "",
+                    "%d of %d calls of a cold function were refused: a cold start needs a leader",
+                    outage.coldRefused(),
+                    outage.coldCalls());
+        }
     }
 
     private static void line(

@@ -39,7 +39,8 @@ class DemoReportTest {
                         "digestsEqual",
                         "nodes",
                         "workers",
-                        "modelledLoad"),
+                        "modelledLoad",
+                        "outage"),
                 List.copyOf(map.keySet()));
         assertEquals(
                 List.of("p50", "p99", "p999", "max"),
@@ -75,6 +76,20 @@ class DemoReportTest {
     @Test
     void shouldNotHoldBelowTheShareThatMustComplete() {
         assertFalse(report(994, 0, 0, 0, true).holds());
+    }
+
+    @Test
+    void shouldAcceptRefusedColdCallsButNotFailedWarmCallsInTheOutage() {
+        assertTrue(report(new OutageReport(10_000, 390, 390, 10, 10)).holds());
+        assertEquals(
+                "only 300 of 390 warm calls were served without nodes",
+                report(new OutageReport(10_000, 390, 300, 10, 10)).complaint());
+    }
+
+    private static DemoReport report(final OutageReport outage) {
+        final DemoReport replay = report(1_000, 0, 0, 0, true);
+        return new DemoReport(
+                1_000, replay.tally(), 1, 500, replay.soundness(), 3, 3, replay.evenness(), outage);
     }
 
     private static DemoReport report(
@@ -113,6 +128,7 @@ class DemoReportTest {
                         HistoryChecker.check(List.of(), CheckerSettings.strict())),
                 3,
                 3,
-                new Evenness());
+                new Evenness(),
+                OutageReport.NONE);
     }
 }
