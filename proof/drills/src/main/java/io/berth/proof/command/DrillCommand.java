@@ -20,6 +20,7 @@ import io.berth.proof.harness.DrillReport;
 import io.berth.proof.harness.DrillRunner;
 import io.berth.proof.harness.DrillSettings;
 import io.berth.proof.harness.SyntheticFleet;
+import io.berth.proof.outage.OutageDrill;
 import io.berth.proof.process.ProcessFunctions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,12 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
     private List<Integer> gaps = FleetDrill.GAPS;
 
     @Option(
+            names = "--outage",
+            paramLabel = "SECONDS",
+            description = "Time without nodes in the drill 'outage', 10 to 240 (default: 240).")
+    private int outage = OutageDrill.SECONDS;
+
+    @Option(
             names = "--rounds",
             paramLabel = "N",
             description =
@@ -147,6 +154,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         Checks.range("--rate", rate, 10, 10_000);
         Checks.range("--fleet", fleet, 1, SyntheticFleet.MAX_WORKERS);
         gaps.forEach(gap -> Checks.range("--gaps", gap, 1, 240));
+        Checks.range("--outage", outage, 10, OutageDrill.SECONDS);
         Checks.range("--per-sandbox", perSandbox, 1, AdminClient.MAX_PER_SANDBOX);
         Checks.range("--rounds", roundsOr(0), 0, 1_000);
         Checks.check(
@@ -175,6 +183,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         return switch (drill.name()) {
             case "sessions" -> ClientDrills.sessions(sessions);
             case FleetDrill.NAME -> FleetDrill.of(fleet, gaps);
+            case OutageDrill.NAME -> OutageDrill.of(OutageDrill.FUNCTIONS, outage);
             case PowerLossDrill.NAME -> PowerLossDrill.of(roundsOr(PowerLossDrill.ROUNDS));
             case CorruptionDrill.NAME -> CorruptionDrill.of(roundsOr(CorruptionDrill.CASES));
             case EventDrills.POWER_LOSS -> EventDrills.powerLoss(roundsOr(EventDrills.ROUNDS));

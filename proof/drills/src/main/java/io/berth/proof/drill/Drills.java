@@ -7,9 +7,11 @@ import io.berth.proof.disk.PowerLossDrill;
 import io.berth.proof.events.EventDrills;
 import io.berth.proof.harness.Drill;
 import io.berth.proof.harness.SyntheticFleet;
+import io.berth.proof.outage.OutageDrill;
 import io.berth.proof.overload.NeighbourDrills;
 import io.berth.proof.overload.OverloadDrill;
 import io.berth.proof.partition.PartitionDrill;
+import io.berth.proof.partition.StrandedWorkerDrill;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,6 +35,8 @@ public final class Drills {
                     NodeDrills.majorityLoss(false, Duration.ofSeconds(8)),
                     NodeDrills.blackout(false),
                     NodeDrills.blackout(true),
+                    OutageDrill.of(OutageDrill.FUNCTIONS, OutageDrill.SECONDS),
+                    OutageDrill.singleNodeRestart(OutageDrill.FUNCTIONS),
                     WorkerDrills.loss(Duration.ofSeconds(5)),
                     WorkerDrills.stallWithinGrace(Duration.ofSeconds(2), Duration.ofSeconds(4)),
                     WorkerDrills.stallPastGrace(Duration.ofSeconds(8)),
@@ -46,6 +50,7 @@ public final class Drills {
                     EventDrills.kills(),
                     EventDrills.powerLoss(EventDrills.ROUNDS),
                     PartitionDrill.of(List.of()),
+                    StrandedWorkerDrill.of(HALF_MINUTE),
                     SkipEntryDrill.drill(),
                     LossDrill.of(LossDrill.FULL, TEN_S),
                     OverloadDrill.ofBalancer(Duration.ofSeconds(60)),

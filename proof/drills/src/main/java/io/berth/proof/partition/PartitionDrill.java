@@ -81,9 +81,7 @@ public final class PartitionDrill {
     }
 
     private static void run(final DrillContext ctx, final List<PartitionScenario> named) {
-        Leftovers.remove()
-                .forEach(left -> ctx.step("removed a leftover of an earlier run: " + left));
-        final NetworkNamespaces network = ctx.own(NetworkNamespaces.create(places(ctx)));
+        final NetworkNamespaces network = newNetwork(ctx);
         final LinkCuts cuts = LinkCuts.in(network);
         ctx.measured("cutBy", cuts.means());
         final LocalCluster cluster = ctx.start(ctx.newCluster().places(network));
@@ -113,6 +111,13 @@ public final class PartitionDrill {
         fleet.finish();
         final long open = client.stop();
         ctx.check(open == 0, "every call of the client finishes", open + " did not finish");
+    }
+
+    /** Creates the namespaces, which are removed at the end of the drill. */
+    static NetworkNamespaces newNetwork(final DrillContext ctx) {
+        Leftovers.remove()
+                .forEach(left -> ctx.step("removed a leftover of an earlier run: " + left));
+        return ctx.own(NetworkNamespaces.create(places(ctx)));
     }
 
     /** Returns the process names. Each process gets its own network namespace. */

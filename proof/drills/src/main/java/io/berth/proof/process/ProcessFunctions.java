@@ -32,10 +32,7 @@ public final class ProcessFunctions {
         return new Drill(
                 drill.name(),
                 drill.summary(),
-                () ->
-                        Files.isExecutable(Path.of("/usr/bin/python3"))
-                                ? drill.obstacle().get()
-                                : Optional.of("/usr/bin/python3 is not installed"),
+                () -> missingPython().or(drill.obstacle()),
                 ctx -> {
                     ctx.deployWith(
                             function ->
@@ -47,6 +44,13 @@ public final class ProcessFunctions {
                                             synthetic()));
                     drill.body().accept(ctx);
                 });
+    }
+
+    /** Returns why Python functions cannot run on this machine, or empty if they can. */
+    public static Optional<String> missingPython() {
+        return Files.isExecutable(Path.of("/usr/bin/python3"))
+                ? Optional.empty()
+                : Optional.of("/usr/bin/python3 is not installed");
     }
 
     private static String synthetic() {
