@@ -1,7 +1,7 @@
 ------------------------------- MODULE Lease -------------------------------
 (* The lease of a worker against the grace of the balancer (rules 7, 10, 24,    *)
-(* 25): a worker that is given up takes no payload any more. Placement.tla      *)
-(* takes this as given.                                                         *)
+(* 25): a worker that is declared dead has no ordinary lease. Placement.tla     *)
+(* takes this as given. Standing.tla covers the outage lease, which is longer.  *)
 (*                                                                              *)
 (* real is true time in ticks of half a second; both clocks tick with it, and a *)
 (* lease below 0.99 of the grace stands for their drift. The grace is the short *)
@@ -143,7 +143,7 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 --------------------------------------------------------------------------------
-\* a worker that is given up has no lease. Where the leader's clock was set forward it may have the rest of the cap: what
+\* a dead worker has no ordinary lease. Where the leader's clock was set forward it may have the rest of the cap: what
 \* begins in that time was told LOST, and is over before its slot is freed, as the cap is below the margin of rule 26.
 DeadHasNoLease == link = "dead" => real - answered + steps * Cap >= LeaseTicks
 
