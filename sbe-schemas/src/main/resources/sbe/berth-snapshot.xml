@@ -566,7 +566,7 @@
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the function"/>
       <field name="inHandover" id="3" type="int32" description="1: a handover lasts until moveAtNs in FunctionLoads"/>
-      <field name="strandedUntilNs" id="4" type="int64" description="until this cluster time, a dead worker may run calls of the function"/>
+      <field name="strandedUntilNs" id="4" type="int64" description="cluster time at which its last standing slot on a dead worker was released"/>
     </group>
   </sbe:message>
   <sbe:message name="Outages" id="56" sinceVersion="4" description="What the record of the cluster lacks about outages">
@@ -588,6 +588,7 @@
       <field name="recordIndex" id="2" type="int32" description="index of the invocation"/>
       <field name="standing" id="3" type="uint8" description="1: ends when idle; 2: lasting; 3: lasting, and granted without a call"/>
       <field name="usedAtNs" id="4" type="int64" description="cluster time of its last known use"/>
+      <field name="resting" id="5" type="uint8" description="1: it has not been used for 2 s"/>
     </group>
   </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">

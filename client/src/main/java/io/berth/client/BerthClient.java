@@ -208,6 +208,11 @@ public final class BerthClient implements AutoCloseable {
         return client.leaderContact();
     }
 
+    /** Whether a leader that this client cannot reach has ended its standing bookings. */
+    public boolean isCutOff() {
+        return client.isCutOff();
+    }
+
     /** Returns the number of calls so far, which may be slightly out of date. */
     public long submittedCalls() {
         return client.counters().calls();

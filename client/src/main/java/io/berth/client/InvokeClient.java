@@ -349,6 +349,10 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.leaderContact();
     }
 
+    boolean isCutOff() {
+        return protocol.isCutOff();
+    }
+
     public ClientCounters counters() {
         return protocol.counters();
     }

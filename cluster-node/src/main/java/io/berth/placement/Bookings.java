@@ -173,10 +173,12 @@ public final class Bookings {
             begunUpTo(booking, use.lastRun);
             open.setRunning(booking, use.running);
         }
+        final long idleNs =
+                use.runs > 0 || use.running ? core.standing.used(booking, use.busyNs) : 0;
         if (use.runs > 0) {
             final int function = sandboxes.get(sandbox, SandboxTable.FUNCTION);
             core.functionService.runsTook(function, use.runs, use.busyNs);
-            core.keepAlive.ranUnderBooking(function, core.standing.used(booking, use.busyNs));
+            core.keepAlive.ranUnderBooking(function, idleNs);
             core.observer.ran(sandbox, booking, use.runs, use.busyNs);
             sandboxes.set(
                     sandbox,
@@ -253,15 +255,15 @@ public final class Bookings {
     private void heardOf(final int invocation) {
         if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.UNHEARD) {
             invocations.set(invocation, InvocationTable.BOOKING, InvocationTable.HEARD);
-            if (!isToEnd(invocation) && !invocations.isLasting(invocation)) {
-                state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);
+            if (!isToEnd(invocation)) {
+                goesOn(invocation);
             }
         }
     }
 
-    /** Restores the normal deadline of a booking whose recall was withdrawn. */
+    /** Restores the normal deadline of a booking that is not to end. */
     void goesOn(final int invocation) {
-        if (invocations.isLasting(invocation)) {
+        if (core.standing.isSettled(invocation)) {
             core.standing.scheduleCheck(invocation);
         } else if (invocations.get(invocation, InvocationTable.BOOKING) == InvocationTable.HEARD) {
             state.deadlines.cancel(DeadlineQueue.INVOCATION, invocation);

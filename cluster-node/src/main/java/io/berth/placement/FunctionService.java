@@ -320,8 +320,10 @@ public final class FunctionService {
                 functions.get(function, FunctionTable.VERSION),
                 functions.inUse(function),
                 functions.get(function, FunctionTable.QUEUED),
-                functions.get(function, FunctionTable.IDLE),
-                functions.get(function, FunctionTable.BUSY),
+                functions.get(function, FunctionTable.IDLE)
+                        + state.standing.unusedSandboxes(function),
+                functions.get(function, FunctionTable.BUSY)
+                        - state.standing.unusedSandboxes(function),
                 functions.get(function, FunctionTable.STARTING),
                 core.provisioned.allocated(function),
                 core.provisioned.available(function),

@@ -157,7 +157,7 @@ final class Invocations {
                 (table.get(invocation, InvocationTable.FLAGS) & InvokeFlags.TAKES_BOOKING) != 0
                         && core.bookings.book(invocation, sandbox);
         wakeAt(invocation, deadlineNs < expiryNs && !isBooking ? deadlineNs : expiryNs);
-        if (isBooking && table.isLasting(invocation)) {
+        if (table.isUncalled(invocation)) {
             core.standing.scheduleCheck(invocation);
         }
         final int function = table.get(invocation, InvocationTable.FUNCTION);
@@ -188,10 +188,11 @@ final class Invocations {
     void returned(final int invocation) {
         final int function = table.get(invocation, InvocationTable.FUNCTION);
         final boolean isDetached = table.get(invocation, InvocationTable.CLIENT) == NONE;
-        if (table.get(invocation, InvocationTable.CANCELLING) != 0 || isDetached) {
-            finish(invocation, InvocationState.CANCELLED, 0);
-        } else if (core.standing.isSettled(invocation)) {
+        if (table.isUncalled(invocation)) {
             finishBooking(invocation, InvocationState.COMPLETED, 0);
+        } else if (table.get(invocation, InvocationTable.CANCELLING) != 0 || isDetached) {
+            finish(invocation, InvocationState.CANCELLED, 0);
+
         } else if (functions.get(function, FunctionTable.DELETED) == 1) {
             rejectDeleted(invocation);
         } else if (core.limits.isDisabled(function)) {
@@ -310,8 +311,8 @@ final class Invocations {
             }
         } else if (core.bookings.isToEnd(invocation)) {
             stopSandbox(invocation);
-        } else if (table.isLasting(invocation)) {
-            core.standing.check(invocation);
+        } else if (core.standing.isSettled(invocation)) {
+            core.standing.onTimer(invocation);
         } else if (table.get(invocation, InvocationTable.REVOKING) == 0) {
             revoke(invocation);
         } else {

@@ -6,6 +6,7 @@ import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
+import io.berth.placement.state.Slots;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
@@ -61,15 +62,19 @@ public final class OutagePolicy {
     /** Records that a dead worker may still run calls in the sandbox's standing slots. */
     void strand(final int sandbox) {
         if (state.standing.in(sandbox) > 0) {
-            final FunctionTable functions = state.functions;
-            final int base = functions.baseOf(state.sandboxes.get(sandbox, SandboxTable.FUNCTION));
             state.sandboxes.set(sandbox, SandboxTable.SINCE_NS, state.nowNs());
-            functions.set(
-                    base,
+        }
+    }
+
+    /** Notes until when a dead worker may have run calls, which a retry's search would not find. */
+    void beforeRelease(final int slot) {
+        final int sandbox = Slots.sandboxOf(slot);
+        if (state.sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.LOST
+                && state.slots.isStanding(slot)) {
+            state.functions.set(
+                    state.functions.baseOf(state.sandboxes.get(sandbox, SandboxTable.FUNCTION)),
                     FunctionTable.STRANDED_UNTIL_NS,
-                    Math.max(
-                            functions.get(base, FunctionTable.STRANDED_UNTIL_NS),
-                            strandedUntilNs(sandbox)));
+                    state.nowNs());
         }
     }
 

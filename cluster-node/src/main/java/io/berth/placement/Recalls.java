@@ -131,6 +131,10 @@ final class Recalls {
         }
         if (booking != NONE) {
             recall(booking, waiting);
+            if (limit == RejectReason.NONE
+                    && invocations.get(booking, InvocationTable.FUNCTION) == function) {
+                core.standing.onRecall(booking);
+            }
         }
         return booking != NONE;
     }
@@ -278,7 +282,7 @@ final class Recalls {
         final int going = seeker != NONE && open.isAnotherToGo(seeker, booking) ? 1 : 0;
         return share == 0
                 || open.share(booking) + going > share + 1
-                || isNeeded && core.standing.rests(booking);
+                || isNeeded && core.standing.isMostlyIdle(booking);
     }
 
     private boolean isOf(final int booking, final int ofClient, final int ofFunction) {

@@ -332,7 +332,8 @@ public final class RequestHandler {
             return Wait.UNTIL_DEADLINE;
         }
         if (core.recalls.mayServe(client, function, request.flags, RejectReason.NONE)) {
-            return Wait.BRIEFLY;
+            // A large sandbox may need the memory of many unused bookings, one after the other.
+            return state.standing.hasResting() ? Wait.UNTIL_DEADLINE : Wait.BRIEFLY;
         }
         rejectForCapacity(client, slot, function);
         return Wait.NOT;

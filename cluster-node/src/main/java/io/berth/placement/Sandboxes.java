@@ -217,6 +217,7 @@ public final class Sandboxes {
         final int sandbox = Slots.sandboxOf(slot);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         core.loads.released(slot);
+        core.outages.beforeRelease(slot);
         state.standing.remove(slot);
         state.slots.free(slot);
         if (table.get(sandbox, SandboxTable.HELD) == 0) {
@@ -234,6 +235,7 @@ public final class Sandboxes {
     /** Detaches a slot from its invocation, which is about to be LOST. The slot stays held. */
     void disown(final int slot) {
         core.loads.released(slot);
+        state.standing.setResting(state.slots.holder(slot), false);
         state.slots.disown(slot);
     }
 

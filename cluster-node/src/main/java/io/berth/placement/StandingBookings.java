@@ -26,7 +26,7 @@ final class StandingBookings {
     /** Checks fall on multiples of this time, so that they share log entries. */
     private static final long GRID_NS = 5_000_000_000L;
 
-    /** Within this time after a grant, its call has reached the worker and has been reported. */
+    /** Workers report a run within this time. */
     private static final long REPORTED_NS = 2_000_000_000L;
 
     private static final long RETRY_NS = 1_000_000_000L;
@@ -65,6 +65,7 @@ final class StandingBookings {
             invocations.set(invocation, InvocationTable.USED_AT_NS, state.nowNs());
         }
         state.standing.add(invocations.slot(invocation));
+        state.standing.setResting(invocation, invocations.isUncalled(invocation));
         return true;
     }
 
@@ -170,21 +171,21 @@ final class StandingBookings {
 
     // ---- lasting bookings
 
-    /** Whether this is a lasting booking whose first call, if it had one, is long over. */
+    /** Whether this is a lasting booking that awaits no first call, and so cannot expire. */
     boolean isSettled(final int booking) {
         return booking != NONE
-                && invocations.isLasting(booking)
                 && (invocations.isUncalled(booking)
-                        || state.nowNs() - invocations.get(booking, InvocationTable.GRANTED_AT_NS)
-                                >= REPORTED_NS);
+                        || invocations.isLasting(booking)
+                                && invocations.get(booking, InvocationTable.BOOKING)
+                                        == InvocationTable.HEARD);
     }
 
     /** Whether this is a lasting booking that is mostly idle. */
-    boolean rests(final int booking) {
+    boolean isMostlyIdle(final int booking) {
         return isSettled(booking) && invocations.get(booking, InvocationTable.RUNNING) == 0;
     }
 
-    /** Records that the booking has run calls, and returns how long it was idle before. */
+    /** Records that the booking is in use, and returns how long it was idle before. */
     long used(final int booking, final long busyNs) {
         if (booking == NONE || !invocations.isLasting(booking)) {
             return 0;
@@ -192,12 +193,16 @@ final class StandingBookings {
         final long idleNs =
                 state.nowNs() - busyNs - invocations.get(booking, InvocationTable.USED_AT_NS);
         invocations.set(booking, InvocationTable.USED_AT_NS, state.nowNs());
+        state.standing.setResting(booking, false);
+        if (!core.bookings.isToEnd(booking)) {
+            check(booking);
+        }
         return Math.max(0, idleNs);
     }
 
     /** Returns since when an ending booking was unused if that is a whole keep-alive, else -1. */
     long unusedSinceNs(final int booking, final long lastRun) {
-        return rests(booking)
+        return isMostlyIdle(booking)
                         && lastRun == invocations.get(booking, InvocationTable.LAST_RUN)
                         && expiryNs(booking) <= state.nowNs()
                 ? invocations.get(booking, InvocationTable.USED_AT_NS)
@@ -205,21 +210,48 @@ final class StandingBookings {
     }
 
     void scheduleCheck(final int booking) {
+        final long checkNs =
+                invocations.get(booking, InvocationTable.RESTING) == 1
+                        ? onGrid(CHECK_NS, GRID_NS)
+                        : onGrid(REPORTED_NS + RETRY_NS, RETRY_NS);
         state.deadlines.set(
-                DeadlineQueue.INVOCATION,
-                booking,
-                Math.min(expiryNs(booking), (state.nowNs() + CHECK_NS) / GRID_NS * GRID_NS));
+                DeadlineQueue.INVOCATION, booking, Math.min(expiryNs(booking), checkNs));
     }
 
-    void check(final int booking) {
+    private long onGrid(final long delayNs, final long gridNs) {
+        return (state.nowNs() + delayNs) / gridNs * gridNs;
+    }
+
+    void onTimer(final int booking) {
+        state.standing.setResting(booking, isMostlyIdle(booking));
+        check(booking);
+    }
+
+    /**
+     * Starts a successor for a lasting booking's sandbox, because another call is about to take it.
+     */
+    void onRecall(final int booking) {
+        final int function = invocations.get(booking, InvocationTable.FUNCTION);
+        if (invocations.isLasting(booking) && state.pool.isEmpty(function)) {
+            start(function, invocations.get(booking, InvocationTable.ZONE));
+        }
+    }
+
+    private void check(final int booking) {
         final int function = invocations.get(booking, InvocationTable.FUNCTION);
         if (expiryNs(booking) <= state.nowNs()
                 || !mayStand(function, core.limits.mostStanding(function) + 1)
                 || core.quotas.isExceeded(function)
-                || isInTheWay(workerOf(invocations.get(booking, InvocationTable.SANDBOX)))) {
+                || state.nowNs() - invocations.get(booking, InvocationTable.GRANTED_AT_NS)
+                                >= CHECK_NS - GRID_NS
+                        && isInTheWay(
+                                workerOf(invocations.get(booking, InvocationTable.SANDBOX)))) {
             core.invocations.revoke(booking);
         } else {
             scheduleCheck(booking);
+            if (!core.provisioned.isExceeded(function)) {
+                invocations.set(booking, InvocationTable.SPILLED, 0);
+            }
         }
     }
 

@@ -209,7 +209,8 @@ public final class WorkerCommands {
 
     /** A negative turn tells the worker not to wait for a first run, because none is on its way. */
     private long turnNs(final int sandbox, final long token) {
-        return sandbox != NONE && core.standing.isSettled(state.slots.holderOf(sandbox, token))
+        final int booking = sandbox == NONE ? NONE : state.slots.holderOf(sandbox, token);
+        return booking != NONE && state.invocations.isUncalled(booking)
                 ? -1
                 : core.recalls.turnNs(sandbox);
     }

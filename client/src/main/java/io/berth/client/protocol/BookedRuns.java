@@ -29,6 +29,8 @@ final class BookedRuns {
     /** A worker in contact with the leader ends an idle booking at most this late. */
     private static final long OVERDUE_NS = 500_000_000L;
 
+    private static final long UNACCEPTED_NS = 2_000_000_000L;
+
     private final ClientCore core;
     private final RequestSender sender;
 
@@ -132,6 +134,25 @@ final class BookedRuns {
                         >= BookingMark.idleLimitNs(slot.placement.sequence) + OVERDUE_NS) {
             sender.cancelOpen(nowNs, slot);
         }
+    }
+
+    /**
+     * Releases a lasting booking whose worker has not accepted its run, as the cluster would revoke
+     * another placement. Returns whether the call has left the slot.
+     */
+    boolean expire(final long nowNs, final RequestSlot slot) {
+        if (nowNs < slot.runSentNs + UNACCEPTED_NS) {
+            core.alarm.at(slot.runSentNs + UNACCEPTED_NS);
+            return false;
+        }
+        if (slot.releaseToken != slot.placement.token || nowNs >= slot.logAtNs) {
+            sender.releasePlacement(nowNs, slot, slot.placement.token);
+        }
+        if (slot.runsSent > 0) {
+            return false;
+        }
+        onNeverBegun(nowNs, slot, false);
+        return true;
     }
 
     private static long keptUntilNs(final long nowNs, final RequestSlot slot) {

@@ -51,11 +51,7 @@ final class BookingPool {
         }
         if (known == null && lines.size() >= mostFunctions) {
             // A line with waiting calls must still receive its advice.
-            lines.values()
-                    .removeIf(
-                            other ->
-                                    other.backlog() == 0
-                                            && !(other.wantsStanding && other.window.inUse > 0));
+            lines.values().removeIf(other -> other.backlog() == 0 && other.window.standing == 0);
         }
         final Line line = new Line(nowNs, call.functionId, call.request.zone());
         lines.put(call.functionId, line);
@@ -122,7 +118,7 @@ final class BookingPool {
         final Overload overload = new Overload();
         boolean awaitsTrim;
 
-        /** Whether the function has had a standing booking, and may get another. */
+        /** Whether the function has had a booking, and may get a standing one. */
         boolean wantsStanding;
 
         /** Whether {@link StandingRequests} has listed the function. */

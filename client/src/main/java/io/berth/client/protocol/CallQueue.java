@@ -254,7 +254,11 @@ final class CallQueue {
             return;
         }
         final boolean isSent = slot.phase() == RequestSlot.Phase.RUN_SENT;
-        if (nowNs < call.beginByNs) {
+        if (slot.hasNoExpiry() && core.session.isReady() && booked.expire(nowNs, slot)) {
+            return;
+        }
+        final boolean isHopeless = core.session.isAway && slot.phase() == RequestSlot.Phase.REFUSED;
+        if (nowNs < call.beginByNs && !isHopeless) {
             core.alarm.at(call.beginByNs);
         } else if (isSent
                 ? core.session.isAway && nowNs - slot.runSentNs >= SILENT_WORKER_NS

@@ -273,6 +273,11 @@ public final class ClientProtocol {
         return core.leader.contact;
     }
 
+    /** Whether a leader that this client cannot reach has ended its bookings. Thread-safe. */
+    public boolean isCutOff() {
+        return core.leader.isCutOff;
+    }
+
     public ClientCounters counters() {
         return core.counters;
     }
@@ -313,7 +318,7 @@ public final class ClientProtocol {
     public void onRefused(final long nowNs, final String advice) {
         core.session.unconnected = EndReason.NOT_ALLOWED;
         core.session.advice = advice;
-        core.leader.onRefused();
+        core.leader.forget();
         queue.endWaiting(nowNs, EndReason.NOT_ALLOWED);
     }
 

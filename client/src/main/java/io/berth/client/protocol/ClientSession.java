@@ -217,6 +217,9 @@ final class ClientSession {
         secretLow = message.secretLow();
         clientGraceNs = message.clientGraceNs();
         featureLevel = message.featureLevel();
+        if (!knowsAdvice()) {
+            core.leader.forget();
+        }
         cellEpoch = Math.max(cellEpoch, message.cellEpoch());
         helloAtNs = Alarm.NEVER;
         refusal = EndReason.NONE;

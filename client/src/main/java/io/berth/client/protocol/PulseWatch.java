@@ -1,8 +1,10 @@
 package io.berth.client.protocol;
 
+import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.protocol.DemandEncoder;
 import io.berth.schemas.protocol.LeaderPulseDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.wire.BookingMark;
 
 /**
  * Asks the leader for a pulse every second, if the client has standing bookings. The pulse's egress
@@ -24,6 +26,8 @@ final class PulseWatch {
     /** Other threads read this. */
     volatile LeaderContact contact = LeaderContact.NONE;
 
+    volatile boolean isCutOff;
+
     PulseWatch(final ClientCore core) {
         this.core = core;
     }
@@ -32,9 +36,30 @@ final class PulseWatch {
         return contact.outageNs() > 0;
     }
 
-    /** A cluster that refuses this client's key is not away. */
-    void onRefused() {
+    /**
+     * Forgets the policy, because the cluster refuses this client's key or has lost the feature.
+     */
+    void forget() {
         contact = new LeaderContact(contact.heardNs(), contact.generation(), 0);
+        core.bookings.payloadLimit = -1;
+    }
+
+    /**
+     * Only a leader ends a lasting booking, so such a refusal shows that this client alone is cut
+     * off.
+     */
+    void onRefusal(final RequestSlot slot, final RefuseReason reason) {
+        if (core.session.isAway
+                && BookingMark.isLasting(slot.placement.payloadLength)
+                && (reason == RefuseReason.REVOKED || reason == RefuseReason.STALE)) {
+            isCutOff = true;
+        }
+    }
+
+    void onResponse() {
+        if (isCutOff) {
+            isCutOff = false;
+        }
     }
 
     long nextWakeNs() {
@@ -62,6 +87,7 @@ final class PulseWatch {
                 && core.settings.standingBookings()) {
             final boolean isSame =
                     cellEpoch == core.session.cellEpoch && lastChange == pulse.lastChange();
+            onResponse();
             cellEpoch = core.session.cellEpoch;
             lastChange = pulse.lastChange();
             contact =

@@ -119,6 +119,8 @@ final class RequestSlot {
     /** Whether that window counts it as an open request. */
     private boolean isUnplaced;
 
+    private boolean isStanding;
+
     long runSentNs;
     boolean mayBook;
     boolean mayStand;
@@ -177,12 +179,20 @@ final class RequestSlot {
     void countIn(final BookingPool.Line newLine) {
         if (countedIn != null) {
             countAsUnplaced(false);
+            countAsStanding(false);
             countedIn.window.inUse--;
         }
         countedIn = newLine;
         if (newLine != null) {
             newLine.window.inUse++;
             countAsUnplaced(true);
+        }
+    }
+
+    void countAsStanding(final boolean standing) {
+        if (countedIn != null && standing != isStanding) {
+            isStanding = standing;
+            countedIn.window.standing += standing ? 1 : -1;
         }
     }
 
@@ -195,7 +205,14 @@ final class RequestSlot {
 
     /** Whether the slot holds an idle booking that only the cluster ends. */
     boolean isResting() {
-        return phase == Phase.BOOKED && BookingMark.isLasting(placement.payloadLength);
+        return phase == Phase.BOOKED && hasNoExpiry();
+    }
+
+    /** Whether the placement is a lasting booking that the cluster keeps without a further run. */
+    boolean hasNoExpiry() {
+        return booked
+                && BookingMark.isLasting(placement.payloadLength)
+                && (isInBackground || placement.sequence > (phase == Phase.BOOKED ? 0 : 1));
     }
 
     /** Whether the slot has an open request or a booking, but no call. */

@@ -97,8 +97,9 @@ final class ResponseHandler {
         slot.booked = slot.line != null && slot.placement.isBooking();
         if (slot.booked) {
             slot.line.bookedNs = nowNs;
-            slot.line.wantsStanding |= BookingMark.isStanding(slot.placement.payloadLength);
+            slot.line.wantsStanding |= slot.mayStand;
         }
+        slot.countAsStanding(BookingMark.isStanding(slot.placement.payloadLength));
         noteLoad(slot, offered);
         answered(nowNs, slot);
         if (slot.isSpare()) {
@@ -370,6 +371,7 @@ final class ResponseHandler {
         if (message.actingVersion() >= ResultDecoder.availableCpuSinceVersion()) {
             slot.load.update(message.availableCpu(), message.cpuDemand());
         }
+        core.leader.onResponse();
         core.reports.onResult(nowNs, slot, message.durationNs());
         acknowledge(nowNs, slot);
         if (slot.booked) {
@@ -429,6 +431,7 @@ final class ResponseHandler {
             return;
         }
         core.counters.refusals++;
+        core.leader.onRefusal(slot, message.reason());
         if (message.reason() == RefuseReason.MALFORMED) {
             // The payload was corrupted in transit; the resend timer will send it again.
             return;
@@ -464,6 +467,7 @@ final class ResponseHandler {
             return;
         }
         core.counters.refusals++;
+        core.leader.onRefusal(slot, message.reason());
         if (message.lastRun() == 0 && message.reason() == RefuseReason.REVOKED && !slot.wasSpare) {
             awaitLog(nowNs, slot); // an operator may have cancelled this very call
         } else {

@@ -28,6 +28,9 @@ final class SlotWindow {
     /** Idle bookings. */
     int idle;
 
+    /** Standing bookings. */
+    int standing;
+
     private long advisedNs = Long.MIN_VALUE;
     private long slots;
     private long admitted;

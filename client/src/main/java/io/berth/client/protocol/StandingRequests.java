@@ -23,7 +23,7 @@ final class StandingRequests {
 
     /** Notes that a request or booking of the function has ended. */
     void onEnd(final Line line) {
-        if (line.wantsStanding && !line.lacksStanding && line.window.inUse == 0) {
+        if (line.wantsStanding && !line.lacksStanding && line.window.standing == 0) {
             line.lacksStanding = true;
             lacking.add(line);
         }
@@ -44,7 +44,7 @@ final class StandingRequests {
                     && core.slots.free() > core.slots.granted() / 4) {
                 final Line line = lacking.remove();
                 line.lacksStanding = false;
-                if (line.window.inUse == 0
+                if (line.window.standing == 0
                         && core.leader.hasPolicy()
                         && core.bookings.find(line.functionId) == line) {
                     sender.openInBackground(nowNs, core.slots.takeFree(), line);

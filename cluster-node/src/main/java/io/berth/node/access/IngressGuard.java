@@ -136,7 +136,9 @@ public final class IngressGuard implements ControlledFragmentHandler {
             return false;
         }
         final long sessionId = buffer.getLong(offset + SESSION_ID, MessageHeaderDecoder.BYTE_ORDER);
-        if (header.templateId() != ChallengeResponseDecoder.TEMPLATE_ID) {
+        // If keys are not required, impersonation gains nothing.
+        final boolean isOwn = !access.inForce().isRequired() || images.get(sessionId) == image;
+        if (header.templateId() != ChallengeResponseDecoder.TEMPLATE_ID && isOwn) {
             onLoginOver(sessionId);
         }
         if (length == RESUME_LENGTH
@@ -146,8 +148,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
             resume(sessionId, image);
             return false; // the secret ticket must not reach the Raft log
         }
-        // If keys are not required, impersonation gains nothing.
-        return !access.inForce().isRequired() || images.get(sessionId) == image;
+        return isOwn;
     }
 
     /**

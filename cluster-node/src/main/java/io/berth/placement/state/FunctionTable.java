@@ -296,7 +296,7 @@ public final class FunctionTable extends RecordTable {
     /** 1 during a handover, which ends at {@link #MOVE_AT_NS} at the latest. */
     public static final IntColumn IN_HANDOVER = ROW.bits("inHandover", 1);
 
-    /** Cluster time until which a dead worker may run calls of the function or its versions. */
+    /** When a standing slot of the function or its versions on a dead worker was last released. */
     public static final LongColumn STRANDED_UNTIL_NS = ROW.word("strandedUntilNs");
 
     static {
@@ -309,7 +309,7 @@ public final class FunctionTable extends RecordTable {
     /** The standing slots of the function's versions. */
     static final IntColumn VERSIONS_STANDING_SLOTS = ROW.int32();
 
-    /** The standing slots that exceed the running bookings, and so hold no call. */
+    /** The lasting bookings that have not been used lately. */
     public static final IntColumn RESTING = ROW.int32();
 
     FunctionTable() {

@@ -165,6 +165,9 @@ public final class InvocationTable extends RecordTable {
     /** Cluster time of a lasting booking's last known use. */
     public static final LongColumn USED_AT_NS = ROW.word("usedAtNs");
 
+    /** 1 if the booking is lasting and has not been used lately. */
+    public static final IntColumn RESTING = ROW.bits("resting", 1);
+
     public InvocationTable() {
         super(ROW);
     }

@@ -20,7 +20,6 @@ public final class OpenBookings {
     private final FunctionTable functions;
     private final TenantTable tenants;
     private final PairCounts shares = new PairCounts();
-    private final StandingSlots standing;
     private int size;
     private int recalled;
     private int granted;
@@ -30,7 +29,6 @@ public final class OpenBookings {
         invocations = state.invocations;
         functions = state.functions;
         tenants = state.tenants;
-        standing = state.standing;
         ofFunction =
                 new IndexList(
                         functions,
@@ -93,7 +91,6 @@ public final class OpenBookings {
         final int now = isRunning ? 1 : 0;
         runningChanged(booking, now - invocations.get(booking, InvocationTable.RUNNING));
         invocations.set(booking, InvocationTable.RUNNING, now);
-        standing.recountResting(invocations.get(booking, InvocationTable.FUNCTION));
     }
 
     private void runningChanged(final int booking, final int by) {

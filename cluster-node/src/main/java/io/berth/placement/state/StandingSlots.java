@@ -3,6 +3,8 @@ package io.berth.placement.state;
 import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.StateInvariants.equal;
 
+import io.berth.schemas.protocol.SandboxState;
+
 /**
  * Counts the slots of standing bookings (rule 66), also on dead workers. Derived from the tables.
  */
@@ -12,6 +14,7 @@ public final class StandingSlots {
     private final TenantTable tenants;
     private int size;
     private int resting;
+    private int restingSandboxes;
 
     StandingSlots(final PlacementState state) {
         this.state = state;
@@ -39,14 +42,35 @@ public final class StandingSlots {
     }
 
     /**
-     * Estimates how many of those belong to other functions and hold no call, so that a recall
-     * would free them.
+     * Estimates how many of those are other functions' lasting bookings, which a recall may free.
      */
     public int recallableFor(final int function) {
+        final int tenant = tenantOf(function);
         return Math.min(
                 underLimitOf(function) - functions.get(function, FunctionTable.STANDING_SLOTS),
-                tenants.get(tenantOf(function), TenantTable.RESTING)
-                        - functions.get(function, FunctionTable.RESTING));
+                tenants.get(tenant, TenantTable.RESTING)
+                        + tenants.get(tenant, TenantTable.ACTIVE_FUNCTIONS));
+    }
+
+    /** Returns the sandboxes in a state as operators see them: one whose booking rests is idle. */
+    public int shown(final SandboxState of) {
+        final int unused = Math.min(restingSandboxes, state.fleet.sandboxes(SandboxState.BUSY));
+        return state.fleet.sandboxes(of)
+                + (of == SandboxState.IDLE ? unused : 0)
+                - (of == SandboxState.BUSY ? unused : 0);
+    }
+
+    /** Returns how many of the function's busy sandboxes operators see as idle. */
+    public int unusedSandboxes(final int function) {
+        return Math.max(
+                0,
+                Math.min(
+                        functions.get(function, FunctionTable.RESTING),
+                        functions.get(function, FunctionTable.BUSY) - functions.inUse(function)));
+    }
+
+    public boolean hasResting() {
+        return resting > 0;
     }
 
     /** Marks a held slot as standing. */
@@ -58,6 +82,7 @@ public final class StandingSlots {
     /** Discounts a slot that is about to be freed, if it is standing. */
     public void remove(final int slot) {
         if (size > 0 && state.slots.isStanding(slot)) {
+            setResting(state.slots.holder(slot), false);
             state.slots.setStanding(slot, false);
             count(functionOf(slot), -1);
         }
@@ -75,26 +100,35 @@ public final class StandingSlots {
         if (!functions.isReserved(function)) {
             tenants.add(tenantOf(function), TenantTable.UNRESERVED_STANDING, by);
         }
-        recountResting(function);
     }
 
-    /** A function whose slots all rest takes no share of the CPUs. */
-    void recountResting(final int function) {
-        final int more = restingOf(function) - functions.get(function, FunctionTable.RESTING);
-        final boolean wasActive = functions.inUse(function) > 0;
-        resting += more;
-        functions.add(function, FunctionTable.RESTING, more);
-        tenants.add(tenantOf(function), TenantTable.RESTING, more);
-        if (wasActive != functions.inUse(function) > 0) {
-            state.cpu.functionActive(tenantOf(function), wasActive ? -1 : 1);
+    /** Marks a lasting booking as unused or as used. Does nothing for -1. */
+    public void setResting(final int booking, final boolean rests) {
+        if (size > 0 && booking != NONE && isResting(booking) != rests) {
+            state.invocations.set(booking, InvocationTable.RESTING, rests ? 1 : 0);
+            countResting(booking, rests ? 1 : -1);
         }
     }
 
-    private int restingOf(final int function) {
-        return Math.max(
-                0,
-                functions.get(function, FunctionTable.STANDING_SLOTS)
-                        - functions.get(function, FunctionTable.BOOKED_RUNNING));
+    private boolean isResting(final int invocation) {
+        return state.invocations.isLive(invocation)
+                && state.invocations.get(invocation, InvocationTable.RESTING) == 1;
+    }
+
+    /** A function whose slots all rest takes no share of the CPUs. */
+    private void countResting(final int booking, final int by) {
+        final int function = state.invocations.get(booking, InvocationTable.FUNCTION);
+        final boolean wasActive = functions.inUse(function) > 0;
+        resting += by;
+        restingSandboxes +=
+                state.sandboxes.isShared(state.invocations.get(booking, InvocationTable.SANDBOX))
+                        ? 0
+                        : by;
+        functions.add(function, FunctionTable.RESTING, by);
+        tenants.add(tenantOf(function), TenantTable.RESTING, by);
+        if (wasActive != functions.inUse(function) > 0) {
+            state.cpu.functionActive(tenantOf(function), -by);
+        }
     }
 
     private int withVersions(final int base) {
@@ -121,6 +155,11 @@ public final class StandingSlots {
 
     /** Rebuilds the counts after a snapshot load, once the active functions have been counted. */
     void rebuild() {
+        for (int i = 0; i < state.invocations.highWater(); i++) {
+            if (isResting(i)) {
+                countResting(i, 1);
+            }
+        }
         for (int sandbox = 0; sandbox < state.sandboxes.highWater(); sandbox++) {
             if (state.sandboxes.isLive(sandbox) && in(sandbox) > 0) {
                 count(state.sandboxes.get(sandbox, SandboxTable.FUNCTION), in(sandbox));
@@ -140,6 +179,9 @@ public final class StandingSlots {
             }
         }
         int allResting = 0;
+        for (int i = 0; i < state.invocations.highWater(); i++) {
+            allResting += isResting(i) ? 1 : 0;
+        }
         for (int f = 0; f < ofBase.length; f++) {
             if (functions.isLive(f)) {
                 equal(
@@ -149,7 +191,6 @@ public final class StandingSlots {
                                 ? ofBase[functions.baseOf(f)]
                                 : unreserved[tenantOf(f)],
                         underLimitOf(f));
-                allResting += restingOf(f);
             }
         }
         equal("resting slots", 0, allResting, resting);

@@ -8,6 +8,7 @@ import io.berth.placement.ProvisionedConcurrency;
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.TenantTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.WorkerState;
@@ -168,6 +169,9 @@ public final class ClusterDirectory {
      */
     public long sinceStrandedNs(final String tenant, final String name) {
         final int function = functionService.find(tenant, name);
+        if (isStranded(function)) {
+            return 0;
+        }
         final long untilNs =
                 Math.max(
                         state.cell.get(ClusterTable.HIDDEN_UNTIL_NS),
@@ -175,6 +179,25 @@ public final class ClusterDirectory {
                                 ? 0
                                 : state.functions.get(function, FunctionTable.STRANDED_UNTIL_NS));
         return untilNs == 0 ? Long.MAX_VALUE : Math.max(0, state.nowNs() - untilNs);
+    }
+
+    private boolean isStranded(final int function) {
+        for (int worker = 0; worker < state.workers.highWater(); worker++) {
+            final boolean isDead =
+                    state.workers.isLive(worker)
+                            && state.workers.get(worker, WorkerTable.STATE)
+                                    == WorkerState.DEAD.value();
+            for (int sandbox = isDead ? state.workerSandboxes.first(worker) : WorkerTable.NONE;
+                    sandbox != WorkerTable.NONE;
+                    sandbox = state.workerSandboxes.next(sandbox)) {
+                if (state.functions.baseOf(state.sandboxes.get(sandbox, SandboxTable.FUNCTION))
+                                == function
+                        && state.standing.in(sandbox) > 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns how long standing bookings serve without a leader. */

@@ -93,7 +93,7 @@ final class OverviewMaker {
         }
         final Map<String, Long> sandboxStates = new TreeMap<>();
         for (final SandboxState one : EnumSet.range(SandboxState.STARTING, SandboxState.STUCK)) {
-            sandboxStates.put(word(one), (long) state.fleet.sandboxes(one));
+            sandboxStates.put(word(one), (long) state.standing.shown(one));
         }
         final Map<String, Long> placements =
                 counts(

@@ -43,7 +43,7 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
 
     private boolean callsAgain = true;
     private boolean isPlain;
-    private ClientProtocol protocol;
+    ClientProtocol protocol;
     private History history;
     private boolean closed;
     private Transfer next;

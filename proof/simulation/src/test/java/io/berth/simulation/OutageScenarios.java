@@ -33,6 +33,11 @@ final class OutageScenarios {
                             "a long election", OutageScenarios::longElection,
                             "all workers silent", OutageScenarios::massSilence));
 
+    static {
+        ALL.put("a client cut off alone", OutageScenarios::alone);
+        ALL.put("a lasting booking out of reach", OutageScenarios::outOfReach);
+    }
+
     private static final long POLICY_NS = 40 * SECOND;
 
     private final Scenario scenario;
@@ -173,7 +178,8 @@ final class OutageScenarios {
     private void recalled() {
         reserve(4);
         require(
-                Scenario.ran(call(1)) && scenario.said("startSandbox") == 1,
+                Scenario.ran(call(1))
+                        && !scenario.lastPlaced().argument("kind").toString().equals("COLD"),
                 "an idle booking causes a cold call");
         scenario.pass(10 * SECOND);
         world.cluster.killLeader();
@@ -228,5 +234,24 @@ final class OutageScenarios {
         require(
                 world.workers.stream().allMatch(one -> one.protocol().counts().incarnations == 1),
                 "a silent fleet is declared dead");
+    }
+
+    private void alone() {
+        scenario.client().cutOff(POLICY_NS);
+        servesFor(10);
+        require(!scenario.client().protocol.isCutOff(), "a client that serves counts as useless");
+        scenario.pass(20 * SECOND);
+        require(
+                call(0).end == ClientEnd.NOT_RUN && scenario.client().protocol.isCutOff(),
+                "a client does not notice that it alone is cut off");
+    }
+
+    private void outOfReach() {
+        world.payloads.breakConnection(scenario.client().name(), host.name(), 30 * SECOND);
+        final SimulatedCall call = start(0);
+        scenario.pass(5 * SECOND);
+        require(call.end == ClientEnd.NOT_RUN, "a call waits for a worker that it cannot reach");
+        scenario.pass(30 * SECOND);
+        require(call.begins == 0, "a refused call runs later");
     }
 }

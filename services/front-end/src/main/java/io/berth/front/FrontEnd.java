@@ -292,7 +292,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     @Override
     public String whyNotReady() {
-        if (!hasLeader() && !cell.leader().isWithinPolicy()) {
+        if (!hasLeader() && (!cell.leader().isWithinPolicy() || cell.calls().isCutOff())) {
             return HealthRoutes.NO_LEADER;
         }
         return warmUp.ready().isDone() ? null : "it is warming up";

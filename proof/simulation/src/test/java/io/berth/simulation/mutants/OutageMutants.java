@@ -23,8 +23,8 @@ final class OutageMutants {
                             "lets a retry overlook a dead worker",
                             "67",
                             "view/ClusterDirectory",
-                            "untilNs == 0 ?",
-                            "untilNs >= 0 ?",
+                            "if (isStranded(function))",
+                            "if (false)",
                             "overlooks the dead worker",
                             judged("a worker and a client cut off")),
                     ofHeart(
