@@ -70,12 +70,12 @@
                 <configuration><excludedGroups>concurrent,waiting</excludedGroups></configuration>
               </execution>
               <execution>
-                <!-- These classes mostly wait for timeouts, so three of them run at once. -->
+                <!-- These classes mostly wait for timeouts, so two of them run at once. -->
                 <id>waiting</id>
                 <goals><goal>test</goal></goals>
                 <configuration>
                   <groups>${berth.long} &amp; waiting</groups>
-                  <forkCount>3</forkCount>
+                  <forkCount>2</forkCount>
                 </configuration>
               </execution>
             </executions>
