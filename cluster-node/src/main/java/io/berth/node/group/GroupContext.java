@@ -21,6 +21,7 @@ import io.berth.cluster.SessionLimits;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.node.access.IngressGuard;
 import io.berth.node.access.SessionAuthenticator;
+import io.berth.node.aeron.Candidacy;
 import io.berth.node.aeron.ElectionPatience;
 import io.berth.node.aeron.NewLeaderGrace;
 import io.berth.node.aeron.NodeClock;
@@ -74,6 +75,7 @@ public class GroupContext extends MemberContext {
     private NodeIntegrity integrity;
     protected final SessionLimits sessionLimits;
     private final NewLeaderGrace grace;
+    private final Candidacy candidacy;
     private IngressGuard guard;
     private boolean concluded;
     private NodeWaits waits;
@@ -85,6 +87,7 @@ public class GroupContext extends MemberContext {
 
     public GroupContext(final NodeConfiguration configuration) {
         super(configuration);
+        candidacy = new Candidacy(configuration.failover());
         sessionLimits = new SessionLimits(configuration.maxSessions());
         grace =
                 new NewLeaderGrace(
@@ -151,6 +154,10 @@ public class GroupContext extends MemberContext {
         } catch (final IOException failure) {
             throw NodeRepair.notRecovered(configuration.nodeDir(), failure);
         }
+    }
+
+    Candidacy candidacy() {
+        return candidacy;
     }
 
     public NodeIntegrity integrity() {
@@ -288,6 +295,7 @@ public class GroupContext extends MemberContext {
                 .clusterClock(
                         new PatientClock(
                                 new NodeClock(), configuration.failover(), patience::onCycle))
+                .clusterTimeConsumerSupplier(ignored -> candidacy::afterCycle)
                 .random(patience.nominations(ConsensusContexts.nominationOrder(configuration)))
                 .errorHandler(truncation.errors(patience.errors(errorHandler)));
     }
@@ -304,6 +312,7 @@ public class GroupContext extends MemberContext {
     void installHooks(final ConsensusModule module) {
         guard.install(module);
         grace.install(module);
+        candidacy.install(module);
     }
 
     private void endLateCandidate() {

@@ -16,6 +16,7 @@ public final class GroupHost implements AutoCloseable {
     private final DriverDirectory driverDirectory;
     private ElectionWatchdog watchdog;
     private StorageKeeper storageKeeper;
+    private Handover handover;
     private BackupKeeper backupKeeper;
 
     private AutoCloseable keepers;
@@ -51,6 +52,7 @@ public final class GroupHost implements AutoCloseable {
 
         node.watchdog = ElectionWatchdog.startFor(context);
         node.storageKeeper = StorageKeeper.startFor(context);
+        node.handover = Handover.startFor(context);
         node.keepers = context.startKeepers();
         context.integrity().start(context.code().map(CodeKeeper::store).orElse(null));
         node.backupKeeper =
@@ -65,7 +67,8 @@ public final class GroupHost implements AutoCloseable {
     /** Stops the node. If it was the leader, another node takes over within half a second. */
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(watchdog, storageKeeper, backupKeeper, keepers, ctx.integrity());
+        CloseHelper.quietCloseAll(
+                handover, watchdog, storageKeeper, backupKeeper, keepers, ctx.integrity());
         runtime.close();
         driverDirectory.close();
     }

@@ -18,9 +18,12 @@ public abstract class MemberContext {
     protected Runnable restartHook = () -> terminationHook.run();
     protected boolean keepsStorage = true;
     protected long snapshotPauseNs = TimeUnit.SECONDS.toNanos(30);
+    private volatile long lowBytes;
+    private volatile long serviceBytes;
 
     protected MemberContext(final NodeConfiguration configuration) {
         this.configuration = configuration;
+        lowBytes = configuration.lowStorageBytes();
     }
 
     public NodeConfiguration configuration() {
@@ -40,6 +43,21 @@ public abstract class MemberContext {
 
     public NodeStorage storage() {
         return storage;
+    }
+
+    /** Returns the free disk space below which this member, as the leader, refuses new work. */
+    public long neededBytes() {
+        return Math.max(lowBytes, serviceBytes);
+    }
+
+    /** Sets the free disk space that the Raft log and the snapshots need. */
+    public void storageNeeds(final long bytes) {
+        lowBytes = bytes;
+    }
+
+    /** Sets the free disk space that the service needs to accept work. */
+    public void serviceNeeds(final long bytes) {
+        serviceBytes = bytes;
     }
 
     public ErrorHandler errorHandler() {

@@ -106,6 +106,7 @@ public final class StorageKeeper implements AutoCloseable {
     private void look(final long nowNs, final NodeStatus status) {
         final long freeBytes = DiskSpace.free(nodeDir);
         level = rules.level(freeBytes, snapshotBytes);
+        ctx.storageNeeds(rules.lowBelow(snapshotBytes));
         ctx.storage().set(freeBytes, level, freeBytes >= rules.wantedForSnapshot(snapshotBytes));
         final String said = news.next(freeBytes, snapshotBytes);
         if (said != null) {

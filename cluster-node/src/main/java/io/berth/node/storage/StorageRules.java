@@ -32,11 +32,16 @@ final class StorageRules {
 
     /** Returns the disk level, given the free space and the newest snapshot's size (0 if none). */
     Level level(final long freeBytes, final long snapshotBytes) {
-        final long low = Math.max(lowBytes, 2 * wantedForSnapshot(snapshotBytes));
+        final long low = lowBelow(snapshotBytes);
         if (freeBytes < low) {
             return Level.LOW;
         }
         return freeBytes / SHORT_FACTOR < low ? Level.SHORT : Level.AMPLE;
+    }
+
+    /** Returns the free bytes below which the level is LOW. */
+    long lowBelow(final long snapshotBytes) {
+        return Math.max(lowBytes, 2 * wantedForSnapshot(snapshotBytes));
     }
 
     /** Returns the free bytes required before a snapshot is requested. */

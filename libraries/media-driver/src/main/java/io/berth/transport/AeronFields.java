@@ -23,9 +23,10 @@ public final class AeronFields {
         }
     }
 
-    static MethodHandle method(final Class<?> type, final String name, final Class<?> parameter) {
+    public static MethodHandle method(
+            final Class<?> type, final String name, final Class<?>... parameters) {
         try {
-            final Method method = type.getDeclaredMethod(name, parameter);
+            final Method method = type.getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return MethodHandles.lookup().unreflect(method);
         } catch (final ReflectiveOperationException failure) {

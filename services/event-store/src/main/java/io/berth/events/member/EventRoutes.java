@@ -17,7 +17,7 @@ import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.EventView;
 import io.berth.events.wire.Operation;
-import io.berth.node.member.NodeConfiguration;
+import io.berth.node.member.MemberContext;
 import io.berth.node.storage.DiskSpace;
 import java.io.IOException;
 import java.util.HashMap;
@@ -30,13 +30,11 @@ import java.util.function.BiFunction;
 
 /** The routes that accept, show, replay and cancel events. */
 final class EventRoutes {
-    /** What the log, a checkpoint and a compaction may need before the next purge frees space. */
-    private static final long LEAST_FREE_BYTES = 512L << 20;
 
     private final LeaderRoutes routes;
-    private final NodeConfiguration member;
+    private final MemberContext member;
 
-    EventRoutes(final LeaderRoutes routes, final NodeConfiguration member) {
+    EventRoutes(final LeaderRoutes routes, final MemberContext member) {
         this.routes = routes;
         this.member = member;
     }
@@ -53,7 +51,8 @@ final class EventRoutes {
                 Operation.STATUS,
                 request -> {
                     request.requireOperator();
-                    return routes.look(leader -> leader.view.status(member.nodeId()));
+                    return routes.look(
+                            leader -> leader.view.status(member.configuration().nodeId()));
                 });
     }
 
@@ -64,8 +63,7 @@ final class EventRoutes {
             admissions.computeIfAbsent(event.target(), target -> admit(request, target));
         }
         final boolean hasSpace =
-                DiskSpace.free(member.nodeDir())
-                        >= Math.max(LEAST_FREE_BYTES, member.lowStorageBytes());
+                DiskSpace.free(member.configuration().nodeDir()) >= member.neededBytes();
         return routes.changeEach(
                 leader ->
                         events.stream()

@@ -34,6 +34,9 @@ final class StoreMember implements GroupMember {
     private static final StoragePolicy POLICY =
             new StoragePolicy(128L << 20, TimeUnit.HOURS.toNanos(1), 2L << 30);
 
+    /** What the log, a checkpoint and a compaction may need before the next purge frees space. */
+    private static final long LEAST_FREE_BYTES = 512L << 20;
+
     private final EventStoreSettings settings;
     private ClusterKeys keys;
     private StoreService service;
@@ -92,13 +95,14 @@ final class StoreMember implements GroupMember {
                                         PollerJvm.of(configuration().nodeDir()),
                                         log));
         context.storage().policy(POLICY);
+        context.serviceNeeds(LEAST_FREE_BYTES);
         context.host(service, keys.access());
     }
 
     @Override
     public void serve(final GroupContext context, final ControlServer control) {
         final LeaderRoutes routes = new LeaderRoutes(control, service);
-        new EventRoutes(routes, configuration()).add();
+        new EventRoutes(routes, context).add();
         new SettingRoutes(routes).add();
         new SourceRoutes(routes).add();
         new UsageRoutes(routes).add();
@@ -163,6 +167,10 @@ final class StoreMember implements GroupMember {
                 "berth_events_disk_free_bytes",
                 "Disk space available to the member",
                 DiskSpace.free(nodeDir));
+        samples.add(
+                "berth_events_disk_low",
+                "1 while the member has too little disk space to accept events as the leader",
+                context != null && DiskSpace.free(nodeDir) < context.neededBytes() ? 1 : 0);
         if (context != null && configuration().backup().intervalS() > 0) {
             samples.add(
                     "berth_events_backup_timestamp_seconds",
