@@ -27,6 +27,9 @@ public final class ElectionPatience {
     /** How long a vote binds the voter, in multiples of the configured election timeout. */
     static final int VOTE_BINDS = 2 * MOST;
 
+    /** Limits the heartbeat timeout's backoff, which also delays the next ballot. */
+    private static final long LONGEST_BACKOFF_NS = TimeUnit.SECONDS.toNanos(8);
+
     /** A timeout that effectively never expires. */
     private static final long NEVER_NS = TimeUnit.DAYS.toNanos(1);
 
@@ -98,7 +101,7 @@ public final class ElectionPatience {
     void onCycle(final long state) {
         grace.onCycle(state);
         consensus.leaderHeartbeatTimeoutNs(
-                Math.max(factor * heartbeatTimeoutNs, hasWinner(state) ? grace.takeoverNs() : 0));
+                Math.max(backedOffHeartbeatNs(), hasWinner(state) ? grace.takeoverNs() : 0));
         if (state == ElectionState.CANDIDATE_BALLOT.code()
                 && clock.nanoTime() - lastRoundNs > (VOTE_BINDS - 1) * electionTimeoutNs) {
             // Stopping the node is the only way to withdraw a candidacy.
@@ -137,9 +140,14 @@ public final class ElectionPatience {
         }
     }
 
+    private long backedOffHeartbeatNs() {
+        return Math.max(
+                heartbeatTimeoutNs, Math.min(factor * heartbeatTimeoutNs, LONGEST_BACKOFF_NS));
+    }
+
     private void wait(final int times) {
         factor = Math.min(times, MOST);
-        consensus.leaderHeartbeatTimeoutNs(factor * heartbeatTimeoutNs);
+        consensus.leaderHeartbeatTimeoutNs(backedOffHeartbeatNs());
         consensus.electionTimeoutNs(factor * electionTimeoutNs);
     }
 }

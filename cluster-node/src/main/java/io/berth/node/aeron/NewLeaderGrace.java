@@ -79,7 +79,9 @@ public final class NewLeaderGrace {
      * accepted meanwhile would queue behind a flood of retried connect requests.
      */
     private void awaitService() {
-        final long deadlineNs = clock.nanoTime() + takeoverNs() / 2 - heartbeatTimeoutNs;
+        // A long heartbeat timeout must not cancel the wait.
+        final long marginNs = Math.min(heartbeatTimeoutNs, TimeUnit.SECONDS.toNanos(1));
+        final long deadlineNs = clock.nanoTime() + takeoverNs() / 2 - marginNs;
         while (!isServiceReady.getAsBoolean() && clock.nanoTime() < deadlineNs) {
             idle.run();
         }

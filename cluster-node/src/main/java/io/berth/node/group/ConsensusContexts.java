@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Configures a node's consensus module. */
 final class ConsensusContexts {
-    static final long STARTUP_CANVASS_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long STARTUP_CANVASS_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long TERMINATION_NS = TimeUnit.SECONDS.toNanos(2);
 
     private ConsensusContexts() {}
@@ -37,12 +37,15 @@ final class ConsensusContexts {
                 .archiveContext(ctx.archiveClientContext())
                 .isIpcIngressAllowed(false)
                 .maxConcurrentSessions(configuration.maxSessions())
-                .sessionTimeoutNs(configuration.sessionTimeoutNs() + configuration.pausesNs())
+                .sessionTimeoutNs(
+                        failover.outlasting(configuration.sessionTimeoutNs())
+                                + configuration.pausesNs())
                 .leaderHeartbeatIntervalNs(failover.heartbeatIntervalNs())
                 .leaderHeartbeatTimeoutNs(failover.heartbeatTimeoutNs() + configuration.pausesNs())
                 .electionTimeoutNs(failover.electionTimeoutNs())
                 .electionStatusIntervalNs(failover.statusIntervalNs())
-                .startupCanvassTimeoutNs(STARTUP_CANVASS_NS + 2 * configuration.pausesNs())
+                .startupCanvassTimeoutNs(
+                        failover.outlasting(STARTUP_CANVASS_NS) + 2 * configuration.pausesNs())
                 .terminationTimeoutNs(TERMINATION_NS)
                 // Votes and the list of terms and snapshots change rarely, so they are always
                 // synced.

@@ -1,7 +1,6 @@
 package io.berth.node.group;
 
 import static io.berth.node.group.TransportContexts.CYCLE_THRESHOLD_NS;
-import static io.berth.node.group.TransportContexts.IMAGE_LIVENESS_NS;
 
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
@@ -194,12 +193,6 @@ public class GroupContext extends MemberContext {
             throw new IllegalStateException("a node context can be used only once");
         }
         concluded = true;
-        final long heartbeatTimeoutNs = configuration.failover().heartbeatTimeoutNs();
-        if (IMAGE_LIVENESS_NS <= 2 * heartbeatTimeoutNs
-                || ConsensusContexts.STARTUP_CANVASS_NS < 2 * heartbeatTimeoutNs) {
-            throw NodeStartException.badConfiguration(
-                    "berth.failover.heartbeat.timeout exceeds the transport's limit");
-        }
         final int largestEgress = MTU_LENGTH - DATA_HEADER_LENGTH - SESSION_HEADER_LENGTH;
         if (Outbox.MAX_MESSAGE_LENGTH > largestEgress
                 || Outbox.MAX_MESSAGE_LENGTH + SESSION_HEADER_LENGTH

@@ -112,7 +112,7 @@ final class LogFetch implements AutoCloseable {
                         .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
                         .clusterBackupIntervalNs(confirmNs)
                         .clusterBackupResponseTimeoutNs(ANSWER_LIMIT_NS)
-                        .clusterBackupProgressTimeoutNs(PROGRESS_LIMIT_NS)
+                        .clusterBackupProgressTimeoutNs(Math.max(PROGRESS_LIMIT_NS, 2 * confirmNs))
                         .clusterBackupCoolDownIntervalNs(RETRY_NS)
                         .errorHandler(problem -> {})
                         .eventsListener(new Events())

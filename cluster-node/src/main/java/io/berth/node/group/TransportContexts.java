@@ -21,7 +21,7 @@ import org.agrona.concurrent.AgentInvoker;
 
 /** Configures a node's media driver and archive. */
 final class TransportContexts {
-    static final long IMAGE_LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long IMAGE_LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
     static final long CYCLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int COUNTERS_LENGTH = 4 << 20;
 
@@ -49,7 +49,9 @@ final class TransportContexts {
                         .ipcTermBufferLength(configuration.profile().ipcTermLength)
                         .counterValuesBufferLength(COUNTERS_LENGTH)
                         .spiesSimulateConnection(true)
-                        .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS + 3 * configuration.pausesNs())
+                        .imageLivenessTimeoutNs(
+                                configuration.failover().outlasting(IMAGE_LIVENESS_NS)
+                                        + 3 * configuration.pausesNs())
                         .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(100))
                         .publicationLingerTimeoutNs(TimeUnit.MILLISECONDS.toNanos(500))
                         .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)

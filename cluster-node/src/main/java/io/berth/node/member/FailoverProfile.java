@@ -10,7 +10,12 @@ public enum FailoverProfile {
     DEFAULT(50, 500, 100, 20),
 
     /** A new leader within about 0.35 s of a SIGKILL; for machines without pauses above 150 ms. */
-    FAST(25, 200, 50, 10);
+    FAST(25, 200, 50, 10),
+    /**
+     * A new leader within about 3.2 s of a SIGKILL; for machines that pause or lack CPU. Ballots
+     * are timed as in DEFAULT, so that nodes can switch between the two one at a time.
+     */
+    PATIENT(50, 3_000, 100, 20);
 
     final long heartbeatIntervalMs;
     final long heartbeatTimeoutMs;

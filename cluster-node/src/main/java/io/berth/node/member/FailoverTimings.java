@@ -33,13 +33,13 @@ public record FailoverTimings(
                                 "berth.failover.heartbeat.timeout",
                                 profile.heartbeatTimeoutMs,
                                 50,
-                                900),
+                                5_000),
                         duration(
                                 properties,
                                 "berth.failover.election.timeout",
                                 profile.electionTimeoutMs,
                                 20,
-                                500),
+                                2_000),
                         ms(profile.statusIntervalMs));
         if (timings.heartbeatTimeoutNs < LEAST_HEARTBEATS * timings.heartbeatIntervalNs) {
             throw new ConfigurationException(
@@ -56,6 +56,11 @@ public record FailoverTimings(
                 ms(profile.heartbeatTimeoutMs),
                 ms(profile.electionTimeoutMs),
                 ms(profile.statusIntervalMs));
+    }
+
+    /** Extends another timeout, if necessary, to more than twice the heartbeat timeout. */
+    public long outlasting(final long timeoutNs) {
+        return Math.max(timeoutNs, 2 * heartbeatTimeoutNs + ms(200));
     }
 
     private static long duration(

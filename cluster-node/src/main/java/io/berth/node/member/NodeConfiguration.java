@@ -132,8 +132,7 @@ public record NodeConfiguration(
                         AccessSettings.read(properties),
                         properties.number("berth.sessions.max", DEFAULT_SESSIONS, 1, 1_000),
                         sessionTimeoutNs(properties),
-                        properties.durationNs(
-                                "berth.election.limit", 15 * SECOND, SECOND, 3_600 * SECOND),
+                        electionLimitNs(properties, failover),
                         properties.durationNs("berth.bench.pauses", 0, 0, 3_600 * SECOND),
                         properties.number("berth.file.sync.level", 0, 0, 2),
                         logTerm,
@@ -179,6 +178,16 @@ public record NodeConfiguration(
                     "berth.archive.segment must not be below berth.log.term");
         }
         return segment;
+    }
+
+    /** A replaying follower gets a third of the limit, which must outlast a tolerated pause. */
+    private static long electionLimitNs(
+            final ProcessProperties properties, final FailoverTimings failover) {
+        return properties.durationNs(
+                "berth.election.limit",
+                3 * failover.outlasting(5 * SECOND),
+                SECOND,
+                3_600 * SECOND);
     }
 
     private static long sessionTimeoutNs(final ProcessProperties properties) {

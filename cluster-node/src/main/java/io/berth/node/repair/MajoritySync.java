@@ -78,7 +78,8 @@ public final class MajoritySync implements AutoCloseable {
                 ctx.storage().durability(),
                 ownSynced,
                 peers,
-                UNREACHABLE_NS + ctx.configuration().pausesNs(),
+                ctx.configuration().failover().outlasting(UNREACHABLE_NS)
+                        + ctx.configuration().pausesNs(),
                 ctx.log());
     }
 

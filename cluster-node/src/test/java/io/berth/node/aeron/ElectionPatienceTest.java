@@ -37,6 +37,19 @@ class ElectionPatienceTest {
     }
 
     @Test
+    void shouldLimitTheBackoffOfALongHeartbeatTimeout() {
+        consensus.leaderHeartbeatTimeoutNs(3_000_000_000L);
+        final ElectionPatience patient =
+                new ElectionPatience(consensus, () -> nowNs, grace, () -> expiries++);
+
+        patient.onError(true);
+        patient.onError(true);
+
+        assertEquals(8_000_000_000L, consensus.leaderHeartbeatTimeoutNs());
+        assertEquals(4 * BALLOT_NS, consensus.electionTimeoutNs());
+    }
+
+    @Test
     void shouldWaitAsConfiguredInAnElectionWhereNothingFails() {
         patience.onError(false);
         patience.onNomination();

@@ -82,7 +82,7 @@ public final class ClusterStartCommand extends ReportingCommand {
             names = "--failover-profile",
             paramLabel = "NAME",
             description =
-                    "How quickly a failed leader is replaced: default or fast (default: default).")
+                    "How quickly a failed leader is replaced: default, fast or patient (default: default).")
     private String failoverProfile;
 
     @Option(

@@ -21,7 +21,7 @@ public final class LocalClusterContext {
     public static final int MAX_PROCESSES = 7;
 
     private static final Set<String> PROFILES = Set.of("dev", "low-latency");
-    private static final Set<String> FAILOVER_PROFILES = Set.of("default", "fast");
+    private static final Set<String> FAILOVER_PROFILES = Set.of("default", "fast", "patient");
     private static final int MAX_MEMORY_MB = 16 * 1024 * 1024;
 
     private static final String NODES = "nodes";
@@ -173,7 +173,7 @@ public final class LocalClusterContext {
         return profile;
     }
 
-    /** Sets the nodes' fail-over timings: default or fast. */
+    /** Sets the nodes' fail-over timings: default, fast or patient. */
     public LocalClusterContext failoverProfile(final String name) {
         failoverProfile = name;
         given.add(LocalSettings.FAILOVER_PROFILE);
@@ -416,7 +416,7 @@ public final class LocalClusterContext {
         check(PROFILES.contains(profile), "profile must be dev or low-latency, not " + profile);
         check(
                 FAILOVER_PROFILES.contains(failoverProfile),
-                "fail-over profile must be default or fast, not " + failoverProfile);
+                "fail-over profile must be default, fast or patient, not " + failoverProfile);
         check(
                 workerMemoryMb >= 1 && workerMemoryMb <= MAX_MEMORY_MB,
                 "memory of a worker must be 1 to " + MAX_MEMORY_MB + " MB, not " + workerMemoryMb);

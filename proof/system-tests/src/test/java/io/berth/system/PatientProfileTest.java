@@ -1,0 +1,49 @@
+package io.berth.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.aeron.AeronCounters;
+import io.berth.ops.local.LocalCluster;
+import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.NodeView;
+import io.berth.ops.local.Signal;
+import io.berth.proof.harness.Harness;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("long")
+class PatientProfileTest {
+    @Test
+    void shouldKeepALeaderThatPausesAndReplaceOneThatDies() throws IOException {
+        try (Harness harness = new Harness(step -> {})) {
+            final LocalCluster cluster =
+                    harness.start(
+                            new LocalClusterContext()
+                                    .nodes(3)
+                                    .workers(1)
+                                    .failoverProfile("patient"));
+            harness.awaitHealthy();
+            final NodeView leader = harness.leader();
+            final LocalProcess process = cluster.nodes().get(leader.node());
+            final List<Long> before = elections(cluster);
+
+            harness.stall(process, Duration.ofMillis(2_200));
+
+            harness.awaitHealthy();
+            assertEquals(before, elections(cluster));
+
+            harness.strike(Signal.KILL, process);
+            harness.awaitLeaderAfter(leader.term());
+        }
+    }
+
+    private static List<Long> elections(final LocalCluster cluster) {
+        return cluster.nodes().stream()
+                .map(node -> node.counter(AeronCounters.CLUSTER_ELECTION_COUNT_TYPE_ID))
+                .toList();
+    }
+}
