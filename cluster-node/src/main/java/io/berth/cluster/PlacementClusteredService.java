@@ -101,7 +101,7 @@ public final class PlacementClusteredService implements ClusteredService {
             final SessionLimits sessionLimits,
             final AccessView accessView) {
         epochs = new EpochWatch(log, epochKeeper);
-        leadership = new LeadershipLog(log);
+        leadership = new LeadershipLog(log, term -> LeadershipLog.isCurrent(cluster, term));
         this.heartFactory = heartFactory;
         this.certifier = certifier;
         this.outboxCapacity = outboxCapacity;

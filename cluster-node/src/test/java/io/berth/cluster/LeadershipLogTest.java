@@ -11,7 +11,22 @@ class LeadershipLogTest {
     private static final long BEGAN_NS = 1_800_000_000_042L * MS;
 
     private final List<String> lines = new ArrayList<>();
-    private final LeadershipLog leadership = new LeadershipLog(lines::add);
+    private boolean isReplaying;
+    private final LeadershipLog leadership = new LeadershipLog(lines::add, term -> !isReplaying);
+
+    @Test
+    void shouldNotLogOldTermsHoweverSlowlyTheyAreReplayed() {
+        isReplaying = true;
+        for (int term = 0; term < 3; term++) {
+            leadership.onTerm(term, 2, BEGAN_NS);
+            leadership.poll(term * 1_000 * MS, 2);
+            leadership.poll((term * 1_000 + 900) * MS, 2);
+        }
+        isReplaying = false;
+        leadership.poll(4_000 * MS, 2);
+
+        assertEquals(List.of("leads in term 2, which began at 2027-01-15T08:00:00.042Z"), lines);
+    }
 
     @Test
     void shouldSayWhoLeadsAndSinceWhen() {
