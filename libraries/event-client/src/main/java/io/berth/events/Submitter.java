@@ -108,9 +108,9 @@ final class Submitter {
             return Stream.of(Cbor.read(reply.body(), Outcome[].class))
                     .map(
                             outcome ->
-                                    reply.isRepeat()
-                                                    && !outcome.isAccepted()
+                                    !outcome.isAccepted()
                                                     && outcome != Outcome.CONFLICT
+                                                    && reply.isRepeat().getAsBoolean()
                                             ? Outcome.UNKNOWN
                                             : outcome)
                     .toList();
