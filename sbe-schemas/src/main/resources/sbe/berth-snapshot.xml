@@ -562,11 +562,10 @@
       <field name="document" id="7" type="Sha256Words" description="digest of its document; all 0: none"/>
     </group>
   </sbe:message>
-  <sbe:message name="FunctionHandovers" id="55" sinceVersion="4" description="The functions that are in a handover, or have had standing slots on a dead worker">
+  <sbe:message name="FunctionHandovers" id="55" sinceVersion="4" description="The functions that are in a handover">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
       <field name="recordIndex" id="2" type="int32" description="index of the function"/>
       <field name="inHandover" id="3" type="int32" description="1: a handover lasts until moveAtNs in FunctionLoads"/>
-      <field name="strandedUntilNs" id="4" type="int64" description="cluster time at which its last standing slot on a dead worker was released"/>
     </group>
   </sbe:message>
   <sbe:message name="Outages" id="56" sinceVersion="4" description="What the record of the cluster lacks about outages">
@@ -576,6 +575,7 @@
     <field name="halved" id="4" type="int32" description="1: that time has not come yet"/>
     <field name="silenceUntilNs" id="5" type="int64" description="until this cluster time, no worker is declared dead"/>
     <field name="silenceLimitNs" id="6" type="int64" description="the latest value of silenceUntilNs; 0: no mass silence"/>
+    <field name="clientsHeldUntilNs" id="7" type="int64" description="until this cluster time, no grace period of a client ends"/>
   </sbe:message>
   <sbe:message name="StandingSandboxes" id="57" sinceVersion="4" description="The sandboxes whose only slot is standing">
     <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">

@@ -238,8 +238,8 @@ public final class ClientSessions {
     }
 
     void onGraceOver(final int client) {
-        if (core.silence.untilNs() > state.nowNs()) {
-            state.deadlines.set(DeadlineQueue.CLIENT, client, core.silence.untilNs());
+        if (core.silence.clientsUntilNs() > state.nowNs()) {
+            state.deadlines.set(DeadlineQueue.CLIENT, client, core.silence.clientsUntilNs());
         } else {
             leave(client, GRACE_OVER);
         }

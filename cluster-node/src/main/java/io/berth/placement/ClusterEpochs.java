@@ -75,6 +75,7 @@ public final class ClusterEpochs {
      * @param restoredEpoch after a restore, the lowest epoch that is certainly unused; otherwise 0.
      */
     void onTerm(final int restoredEpoch) {
+        core.silence.onTerm();
         if (restoredEpoch <= MAX_EPOCH && restoredEpoch > cell.get(ClusterTable.HELD_EPOCH)) {
             cell.set(ClusterTable.HELD_EPOCH, restoredEpoch);
         }

@@ -30,6 +30,21 @@ final class MassSilence {
         return cell.get(ClusterTable.SILENCE_UNTIL_NS);
     }
 
+    /** Like {@link #untilNs}, for clients. */
+    long clientsUntilNs() {
+        return Math.max(untilNs(), cell.get(ClusterTable.CLIENTS_HELD_UNTIL_NS));
+    }
+
+    /**
+     * A restart closes every session, and a client that logs in late would lose its standing
+     * bookings.
+     */
+    void onTerm() {
+        if (!state.standing.isEmpty()) {
+            cell.set(ClusterTable.CLIENTS_HELD_UNTIL_NS, state.nowNs() + PATIENCE_NS);
+        }
+    }
+
     void onDisconnected() {
         final int silent = state.fleet.workers(WorkerState.DISCONNECTED);
         final int heard =

@@ -2,11 +2,9 @@ package io.berth.placement;
 
 import io.berth.placement.state.ClusterTable;
 import io.berth.placement.state.FeatureLevel;
-import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
-import io.berth.placement.state.Slots;
 import io.berth.schemas.protocol.RejectReason;
 
 /**
@@ -63,18 +61,6 @@ public final class OutagePolicy {
     void strand(final int sandbox) {
         if (state.standing.in(sandbox) > 0) {
             state.sandboxes.set(sandbox, SandboxTable.SINCE_NS, state.nowNs());
-        }
-    }
-
-    /** Notes until when a dead worker may have run calls, which a retry's search would not find. */
-    void beforeRelease(final int slot) {
-        final int sandbox = Slots.sandboxOf(slot);
-        if (state.sandboxes.get(sandbox, SandboxTable.STATE) == SandboxTable.LOST
-                && state.slots.isStanding(slot)) {
-            state.functions.set(
-                    state.functions.baseOf(state.sandboxes.get(sandbox, SandboxTable.FUNCTION)),
-                    FunctionTable.STRANDED_UNTIL_NS,
-                    state.nowNs());
         }
     }
 

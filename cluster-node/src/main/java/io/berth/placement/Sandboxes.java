@@ -217,7 +217,7 @@ public final class Sandboxes {
         final int sandbox = Slots.sandboxOf(slot);
         final int function = table.get(sandbox, SandboxTable.FUNCTION);
         core.loads.released(slot);
-        core.outages.beforeRelease(slot);
+
         state.standing.remove(slot);
         state.slots.free(slot);
         if (table.get(sandbox, SandboxTable.HELD) == 0) {

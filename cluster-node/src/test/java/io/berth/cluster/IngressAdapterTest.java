@@ -273,7 +273,7 @@ class IngressAdapterTest {
 
     @Test
     void shouldNotTakeFlagsThatAreNotDefined() {
-        assertFlagsAreKnown(7);
+        assertFlagsAreKnown(9);
         adapter.featureLevel(3);
         assertFlagsAreKnown(6);
         adapter.featureLevel(2);

@@ -16,7 +16,7 @@ public final class GroupHost implements AutoCloseable {
     private final DriverDirectory driverDirectory;
     private ElectionWatchdog watchdog;
     private StorageKeeper storageKeeper;
-    private Handover handover;
+    private LeaderHandover handover;
     private BackupKeeper backupKeeper;
 
     private AutoCloseable keepers;
@@ -52,7 +52,7 @@ public final class GroupHost implements AutoCloseable {
 
         node.watchdog = ElectionWatchdog.startFor(context);
         node.storageKeeper = StorageKeeper.startFor(context);
-        node.handover = Handover.startFor(context);
+        node.handover = LeaderHandover.startFor(context);
         node.keepers = context.startKeepers();
         context.integrity().start(context.code().map(CodeKeeper::store).orElse(null));
         node.backupKeeper =

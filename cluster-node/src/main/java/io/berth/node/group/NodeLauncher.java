@@ -173,7 +173,7 @@ public final class NodeLauncher {
         try {
             context.integrity().serve(control::route, control::openRoute);
             member.serve(context, control);
-            control.openRoute(Handover.PATH, Handover.route(context, member));
+            control.openRoute(LeaderHandover.PATH, LeaderHandover.route(context, member));
             log(out, "ready");
             out.flush();
             awaitEnd();

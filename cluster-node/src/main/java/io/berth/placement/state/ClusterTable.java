@@ -252,6 +252,9 @@ public final class ClusterTable extends RecordTable {
     /** The latest time to which that can be extended, or 0 without a mass silence. */
     public static final LongColumn SILENCE_LIMIT_NS = ROW.word("silenceLimitNs");
 
+    /** Cluster time until which clients may find a new leader and keep their standing bookings. */
+    public static final LongColumn CLIENTS_HELD_UNTIL_NS = ROW.word("clientsHeldUntilNs");
+
     /** The only row, cached because every log entry reads it often. */
     private final long[] row;
 

@@ -4,6 +4,7 @@ import io.berth.schemas.snapshot.BookingFunctionsEncoder;
 import io.berth.schemas.snapshot.FunctionEncoder;
 import io.berth.schemas.snapshot.FunctionHandoversEncoder;
 import io.berth.schemas.snapshot.FunctionLoadsEncoder;
+import org.agrona.collections.Int2IntCounterMap;
 
 /** Functions, their settings, counts, queue and sandboxes. */
 public final class FunctionTable extends RecordTable {
@@ -296,21 +297,8 @@ public final class FunctionTable extends RecordTable {
     /** 1 during a handover, which ends at {@link #MOVE_AT_NS} at the latest. */
     public static final IntColumn IN_HANDOVER = ROW.bits("inHandover", 1);
 
-    /** When a standing slot of the function or its versions on a dead worker was last released. */
-    public static final LongColumn STRANDED_UNTIL_NS = ROW.word("strandedUntilNs");
-
-    static {
-        ROW.derived();
-    }
-
-    /** The standing slots of this function or version. */
-    static final IntColumn STANDING_SLOTS = ROW.int32();
-
-    /** The standing slots of the function's versions. */
-    static final IntColumn VERSIONS_STANDING_SLOTS = ROW.int32();
-
-    /** The lasting bookings that have not been used lately. */
-    public static final IntColumn RESTING = ROW.int32();
+    /** The resting bookings by function. Most functions have none, so this is not a column. */
+    final Int2IntCounterMap resting = new Int2IntCounterMap(0);
 
     FunctionTable() {
         super(ROW);
@@ -355,6 +343,15 @@ public final class FunctionTable extends RecordTable {
 
     /** Returns the held slots, without the standing ones that hold no call. */
     public int inUse(final int function) {
-        return get(function, IN_FLIGHT) - get(function, RESTING);
+        return get(function, IN_FLIGHT) - resting.get(function);
+    }
+
+    /** Like {@link #inUse}, for a function with all its versions. */
+    public int inUseWithVersions(final int base) {
+        int sum = 0;
+        for (int one = base; one != NONE; one = nextVersion(one)) {
+            sum += inUse(one);
+        }
+        return sum;
     }
 }

@@ -4,6 +4,8 @@ import static io.berth.placement.state.RecordTable.NONE;
 import static io.berth.placement.state.StateInvariants.equal;
 
 import io.berth.schemas.protocol.SandboxState;
+import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.Long2LongHashMap;
 
 /**
  * Counts the slots of standing bookings (rule 66), also on dead workers. Derived from the tables.
@@ -12,6 +14,13 @@ public final class StandingSlots {
     private final PlacementState state;
     private final FunctionTable functions;
     private final TenantTable tenants;
+
+    /** The standing slots of each function together with its versions. */
+    private final Int2IntCounterMap byBase = new Int2IntCounterMap(0);
+
+    /** When each function last lost a standing slot on a dead worker. No decision depends on it. */
+    private final Long2LongHashMap strandedUntilNs = new Long2LongHashMap(0);
+
     private int size;
     private int resting;
     private int restingSandboxes;
@@ -37,7 +46,7 @@ public final class StandingSlots {
      */
     public int underLimitOf(final int function) {
         return functions.isReserved(function)
-                ? withVersions(functions.baseOf(function))
+                ? byBase.get(functions.baseOf(function))
                 : tenants.get(tenantOf(function), TenantTable.UNRESERVED_STANDING);
     }
 
@@ -47,7 +56,10 @@ public final class StandingSlots {
     public int recallableFor(final int function) {
         final int tenant = tenantOf(function);
         return Math.min(
-                underLimitOf(function) - functions.get(function, FunctionTable.STANDING_SLOTS),
+                underLimitOf(function)
+                        - Math.min(
+                                byBase.get(functions.baseOf(function)),
+                                functions.get(function, FunctionTable.IN_FLIGHT)),
                 tenants.get(tenant, TenantTable.RESTING)
                         + tenants.get(tenant, TenantTable.ACTIVE_FUNCTIONS));
     }
@@ -65,7 +77,7 @@ public final class StandingSlots {
         return Math.max(
                 0,
                 Math.min(
-                        functions.get(function, FunctionTable.RESTING),
+                        functions.resting.get(function),
                         functions.get(function, FunctionTable.BUSY) - functions.inUse(function)));
     }
 
@@ -85,18 +97,29 @@ public final class StandingSlots {
             setResting(state.slots.holder(slot), false);
             state.slots.setStanding(slot, false);
             count(functionOf(slot), -1);
+            if (state.sandboxes.get(Slots.sandboxOf(slot), SandboxTable.STATE)
+                    == SandboxTable.LOST) {
+                strandedUntilNs.put(functions.baseOf(functionOf(slot)), state.nowNs());
+            }
         }
+    }
+
+    /**
+     * Returns when a dead worker's standing slot of the function was last freed, or 0. A snapshot
+     * load forgets it.
+     */
+    public long strandedUntilNs(final int base) {
+        return strandedUntilNs.get(base);
     }
 
     /** Moves a function's slots out of the unreserved pool ({@code sign} is 1), or into it (-1). */
     public void reserved(final int base, final int sign) {
-        tenants.add(tenantOf(base), TenantTable.UNRESERVED_STANDING, -sign * withVersions(base));
+        tenants.add(tenantOf(base), TenantTable.UNRESERVED_STANDING, -sign * byBase.get(base));
     }
 
     private void count(final int function, final int by) {
         size += by;
-        functions.add(function, FunctionTable.STANDING_SLOTS, by);
-        functions.addToBase(function, FunctionTable.VERSIONS_STANDING_SLOTS, by);
+        byBase.addAndGet(functions.baseOf(function), by);
         if (!functions.isReserved(function)) {
             tenants.add(tenantOf(function), TenantTable.UNRESERVED_STANDING, by);
         }
@@ -124,16 +147,11 @@ public final class StandingSlots {
                 state.sandboxes.isShared(state.invocations.get(booking, InvocationTable.SANDBOX))
                         ? 0
                         : by;
-        functions.add(function, FunctionTable.RESTING, by);
+        functions.resting.addAndGet(function, by);
         tenants.add(tenantOf(function), TenantTable.RESTING, by);
         if (wasActive != functions.inUse(function) > 0) {
             state.cpu.functionActive(tenantOf(function), -by);
         }
-    }
-
-    private int withVersions(final int base) {
-        return functions.get(base, FunctionTable.STANDING_SLOTS)
-                + functions.get(base, FunctionTable.VERSIONS_STANDING_SLOTS);
     }
 
     private int functionOf(final int slot) {

@@ -156,7 +156,7 @@ public final class TenantTable extends RecordTable {
     /** The standing slots of functions without reserved concurrency. */
     static final IntColumn UNRESERVED_STANDING = ROW.int32();
 
-    /** The sum of {@link FunctionTable#RESTING}. */
+    /** The lasting bookings that have not been used lately. */
     static final IntColumn RESTING = ROW.int32();
 
     private static final int WORD_DIGITS = 16;

@@ -175,9 +175,7 @@ public final class ClusterDirectory {
         final long untilNs =
                 Math.max(
                         state.cell.get(ClusterTable.HIDDEN_UNTIL_NS),
-                        function == FunctionTable.NONE
-                                ? 0
-                                : state.functions.get(function, FunctionTable.STRANDED_UNTIL_NS));
+                        state.standing.strandedUntilNs(function));
         return untilNs == 0 ? Long.MAX_VALUE : Math.max(0, state.nowNs() - untilNs);
     }
 

@@ -209,7 +209,7 @@ public final class TenantView {
                 sum(base, FunctionTable.PROVISIONED),
                 functions.perSandbox(base),
                 functions.get(base, FunctionTable.MAX_QUEUED),
-                sum(base, FunctionTable.IN_FLIGHT) - sum(base, FunctionTable.RESTING),
+                state.functions.inUseWithVersions(base),
                 sum(base, FunctionTable.QUEUED) + held(base, false),
                 queuedFor(base, RejectReason.NO_CPU) + held(base, true),
                 queuedFor(base, RejectReason.NO_START_SLOT),

@@ -34,6 +34,7 @@ final class OutageScenarios {
                             "all workers silent", OutageScenarios::massSilence));
 
     static {
+        ALL.put("a client that returns late", OutageScenarios::lateClient);
         ALL.put("a client cut off alone", OutageScenarios::alone);
         ALL.put("a lasting booking out of reach", OutageScenarios::outOfReach);
     }
@@ -253,5 +254,11 @@ final class OutageScenarios {
         require(call.end == ClientEnd.NOT_RUN, "a call waits for a worker that it cannot reach");
         scenario.pass(30 * SECOND);
         require(call.begins == 0, "a refused call runs later");
+    }
+
+    private void lateClient() {
+        scenario.client().cutOff(30 * SECOND);
+        scenario.changeLeader(3 * SECOND, 0);
+        servesFor(35);
     }
 }

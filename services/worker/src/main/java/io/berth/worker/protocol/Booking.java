@@ -28,6 +28,11 @@ final class Booking extends Timed {
     /** Whether only the balancer ends the booking, however idle or old it is. */
     boolean isLasting;
 
+    boolean isStanding;
+
+    /** Before this time, neither idleness nor age ends the booking. */
+    long sparedUntilNs;
+
     long firstRunNs;
     long longestNs;
 

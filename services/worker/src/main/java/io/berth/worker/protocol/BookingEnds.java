@@ -92,6 +92,8 @@ final class BookingEnds {
         lookedNs = open.size() == lasting ? nowNs : lookedNs;
         booking.openIndex = open.size();
         open.add(booking);
+        booking.isStanding = BookingMark.isStanding(run.payloadLength());
+        booking.sparedUntilNs = nowNs;
         booking.isLasting = BookingMark.isLasting(run.payloadLength());
         lasting += booking.isLasting ? 1 : 0;
         registration.counts.bookingsHeld++;
@@ -274,10 +276,14 @@ final class BookingEnds {
         registration.wantsLeader = false;
         for (int i = open.size() - 1; i >= 0; i--) {
             final Booking booking = open.get(i);
+            if (booking.isStanding && !registration.lease.isValid(nowNs)) {
+                // Its client may find the next leader later than this worker does.
+                booking.sparedUntilNs = nowNs + booking.longestNs;
+            }
             if (isIdleOrOld(nowNs, booking)) {
                 if (!hearsLeader) {
                     registration.wantsLeader = true;
-                    return;
+                    continue;
                 }
                 if (booking.slot.isReceiving(booking.token)) {
                     booking.slot.arrival.isRevoked = true;
@@ -291,6 +297,7 @@ final class BookingEnds {
     private static boolean isIdleOrOld(final long nowNs, final Booking booking) {
         return booking.state != Booking.State.OVER
                 && !booking.isLasting
+                && nowNs - booking.sparedUntilNs >= 0
                 && (nowNs - booking.expiresNs >= 0
                         || !booking.slot.isRunning()
                                 && !booking.slot.isReceiving(booking.token)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 @Timeout(120)
-class HandoverTest {
+class LeaderHandoverTest {
     private static final long MORE_THAN_ANY_DISK = 1L << 60;
 
     @TempDir private Path dir;

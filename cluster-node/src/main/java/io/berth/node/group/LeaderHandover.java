@@ -13,7 +13,7 @@ import java.util.List;
  * A background thread that moves the leadership away from a member whose disk is too low to accept
  * work. It asks the other members only while it is such a leader.
  */
-final class Handover implements AutoCloseable {
+final class LeaderHandover implements AutoCloseable {
     static final String PATH = "/can-lead";
 
     private static final String CAN_LEAD = "canLead";
@@ -24,7 +24,7 @@ final class Handover implements AutoCloseable {
     private final List<ControlChannel> others;
     private final BackgroundThread thread;
 
-    private Handover(final GroupContext ctx) {
+    private LeaderHandover(final GroupContext ctx) {
         this.ctx = ctx;
         others = ctx.configuration().otherNodes(() -> null);
         thread =
@@ -32,8 +32,8 @@ final class Handover implements AutoCloseable {
                         "berth-handover-" + ctx.configuration().nodeId(), INTERVAL_MS, this::run);
     }
 
-    static Handover startFor(final GroupContext ctx) {
-        final Handover handover = new Handover(ctx);
+    static LeaderHandover startFor(final GroupContext ctx) {
+        final LeaderHandover handover = new LeaderHandover(ctx);
         handover.thread.start();
         return handover;
     }
@@ -59,7 +59,8 @@ final class Handover implements AutoCloseable {
 
     private void run() {
         final HandoverPolicy policy =
-                new HandoverPolicy(() -> others.stream().anyMatch(Handover::canLead), ctx.log());
+                new HandoverPolicy(
+                        () -> others.stream().anyMatch(LeaderHandover::canLead), ctx.log());
         try (NodeOperations operations = NodeOperations.open(ctx.configuration().aeronDir())) {
             do {
                 final long free = freeBytes(ctx);
