@@ -37,6 +37,7 @@ public final class FleetDrill {
     /** The default times without a quorum, in seconds. */
     public static final List<Integer> GAPS = List.of(4, 15, 60);
 
+    private static final long SILENCE_MS = 2_600;
     private static final long BACK_MS = 5_000;
     private static final long BACK_WITHOUT_SESSIONS_MS = 15_000;
     private static final long OPERATOR_MS = 3_000;
@@ -150,9 +151,16 @@ public final class FleetDrill {
         ctx.newOperator().status();
         final long operatorMs = Harness.msSince(electedNs);
         // A new leader shows workers as active until they have been silent for 2.5 s.
-        ctx.pass(Duration.ofMillis(2_600));
-        awaitActive(ctx, fleet, workers);
-        final long backMs = Harness.msSince(electedNs);
+        long backMs = operatorMs;
+        boolean isCertain = false;
+        while (!isCertain) {
+            isCertain = Harness.msSince(electedNs) > operatorMs + SILENCE_MS;
+            if (ctx.operator().status().workersActive() < workers) {
+                awaitActive(ctx, fleet, workers);
+                backMs = Harness.msSince(electedNs);
+            }
+            LockSupport.parkNanos(LOOK_AGAIN_NS);
+        }
         ctx.measured(name + "OperatorMs", operatorMs);
         ctx.measured(name + "WorkersBackMs", backMs);
         ctx.checkTime(
