@@ -11,6 +11,7 @@ import io.berth.simulation.model.SimulatedCall;
 import io.berth.simulation.workload.FunctionCatalog;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -228,12 +229,13 @@ final class OutageScenarios {
     }
 
     private void massSilence() {
+        final Set<Long> before = Set.copyOf(world.checker.state().workers().keySet());
         for (int i = 0; i < world.workers.size(); i++) {
             world.workers.get(i).cutOff((i + 1) * 20 * SECOND);
         }
         scenario.pass(70 * SECOND);
         require(
-                world.workers.stream().allMatch(one -> one.protocol().counts().incarnations == 1),
+                before.equals(world.checker.state().workers().keySet()),
                 "a silent fleet is declared dead");
     }
 

@@ -43,8 +43,8 @@ final class BookingMutants {
                             "IdleStays: keeps an idle booking for ever",
                             "48",
                             "BookingEnds",
-                            "return booking.state != Booking.State.OVER && (nowNs",
-                            "return booking.state == Booking.State.OVER && (nowNs",
+                            "return booking.state != Booking.State.OVER && !booking.isLasting",
+                            "return booking.state == Booking.State.OVER && !booking.isLasting",
                             "an idle booking stays",
                             scenario("an idle booking of a client that stands still")));
 
@@ -103,9 +103,9 @@ final class BookingMutants {
                             "FirstCome: gives the recalled slot to whoever is first",
                             "47",
                             "WorkerEventHandler",
-                            "serveAgain(sandbox); } serveLater(waiting, sandbox); return true; } "
+                            "unusedSinceNs); } serveLater(waiting, sandbox); return true; } "
                                     + "/** Only",
-                            "serveAgain(sandbox); } return true; } /** Only",
+                            "unusedSinceNs); } return true; } /** Only",
                             "recalled for another",
                             scenario("a call behind those of the client that holds the slot")
                                     .withTwin()));
@@ -167,8 +167,8 @@ final class BookingMutants {
                             "TakeBack: leaves a client less than the other gets",
                             "47",
                             "Recalls",
-                            "+ going > share + 1;",
-                            "+ going > share;",
+                            "+ going > share + 1",
+                            "+ going > share",
                             "do not come to rest",
                             scenario("two clients that want all of three slots")));
 

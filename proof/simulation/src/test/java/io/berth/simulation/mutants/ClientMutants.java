@@ -68,8 +68,8 @@ final class ClientMutants {
                             "takes a refusal for a proof",
                             "15, 40",
                             "ResponseHandler",
-                            "counters.refusals++; if (message.reason()",
-                            "counters.refusals++; slot.payloadLeft = false; if (message.reason()",
+                            "if (message.reason() == RefuseReason.MALFORMED)",
+                            "slot.payloadLeft = false; if (message.reason() == RefuseReason.MALFORMED)",
                             "is not safe to repeat",
                             scenario("a worker that begins anew amid a run")),
                     ofClient(

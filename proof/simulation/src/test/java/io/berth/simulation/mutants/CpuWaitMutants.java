@@ -168,8 +168,8 @@ final class CpuWaitMutants {
                             "never moves a function without bookings",
                             "58",
                             "Invocations",
-                            "if (isHot) {",
-                            "if (false) {",
+                            "if (isHot &&",
+                            "if (false &&",
                             "stays on a worker",
                             judged("a worker that loses its CPU")),
                     ofHeart(
@@ -195,7 +195,7 @@ final class CpuWaitMutants {
                             "functions.get(function, FunctionTable.STARTING) +",
                             "",
                             "another start is under way",
-                            besideTwin(71)),
+                            besideTwin(65)),
                     ofHeart(
                             "keeps surplus bookings",
                             "58",

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +67,12 @@ class MutantsTest {
     @TestFactory
     Stream<DynamicTest> shouldBeCaught() {
         final List<Mutant> wanted =
-                Mutants.all().stream().filter(mutant -> mutant.name().contains(WANTED)).toList();
+                Mutants.all().stream()
+                        .filter(
+                                mutant ->
+                                        Arrays.stream(WANTED.split("\\|"))
+                                                .anyMatch(mutant.name()::contains))
+                        .toList();
         final List<CompletableFuture<Finding>> findings =
                 wanted.stream().map(mutant -> start(() -> findingOf(mutant))).toList();
         return Stream.iterate(0, i -> i < wanted.size(), i -> i + 1)

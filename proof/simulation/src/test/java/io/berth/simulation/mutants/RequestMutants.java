@@ -76,11 +76,8 @@ final class RequestMutants {
                             "skips the reservation of a function",
                             "limits",
                             "ConcurrencyLimits",
-                            "return held(function) >= "
-                                    + "functions.get(function, "
-                                    + "FunctionTable.RESERVED_CONCURRENCY) ? "
-                                    + "RejectReason.FUNCTION_CONCURRENCY : RejectReason.NONE;",
-                            "return RejectReason.NONE;",
+                            "if (ofFunction(function) > 0)",
+                            "if (isReserved(function) || ofFunction(function) > 0)",
                             "function limit",
                             scenario("many calls at the limit of a function")),
                     ofHeart(
@@ -97,9 +94,8 @@ final class RequestMutants {
                             "skips the pool that is not reserved",
                             "limits",
                             "ConcurrencyLimits",
-                            "return unreservedInFlight(tenant) >= unreservedLimit(tenant) ? "
-                                    + "RejectReason.UNRESERVED_CONCURRENCY : RejectReason.NONE;",
-                            "return RejectReason.NONE;",
+                            "if (ofFunction(function) > 0)",
+                            "if (!isReserved(function) || ofFunction(function) > 0)",
                             "unreserved limit of tenant",
                             scenario("many calls of what is not reserved")),
                     ofHeart(

@@ -82,10 +82,8 @@ final class StreamMutants {
                             "stops a sandbox too early",
                             "keep-alive",
                             "KeepAlive",
-                            "return sandboxes.get(sandbox, SandboxTable.SINCE_NS) + "
-                                    + "functions.get(function, FunctionTable.KEEP_ALIVE_NS);",
-                            "return sandboxes.get(sandbox, SandboxTable.SINCE_NS) + "
-                                    + "functions.get(function, FunctionTable.KEEP_ALIVE_NS) / 2;",
+                            "return sinceNs + functions.get(function, FunctionTable.KEEP_ALIVE_NS);",
+                            "return sinceNs + functions.get(function, FunctionTable.KEEP_ALIVE_NS) / 2;",
                             "an idle sandbox is stopped although no function",
                             scenario("nothing to do for a while").withTwin()));
 
