@@ -130,7 +130,7 @@ final class ResponseHandler {
         }
         core.named(call, slot.placement.invocationId);
         call.outcome.onPlaced(nowNs, slot);
-        // Cluster time stands still without a leader, so a placement can arrive far too late.
+        // Cluster time stops without a leader, so a placement can arrive far too late.
         if (call.cancelRequested || nowNs - LATE_NS > call.beginByNs) {
             sender.releasePlacement(nowNs, slot, slot.placement.token);
             sender.cancelOpen(nowNs, slot);
