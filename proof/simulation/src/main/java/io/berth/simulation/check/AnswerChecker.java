@@ -83,12 +83,15 @@ public final class AnswerChecker {
             }
         }
         for (final OpenInvocation one : step.after().open().values()) {
-            checkOpen(one, step.after());
+            checkOpen(one, step);
         }
     }
 
-    private void checkOpen(final OpenInvocation one, final StateView state) {
-        if (one.state() == InvocationState.QUEUED && one.deadlineNs() <= state.clusterTimeNs()) {
+    private void checkOpen(final OpenInvocation one, final Step step) {
+        final StateView state = step.after();
+        // An entry that runs out of steps leaves deadlines to the next one (rule 9).
+        final long dueNs = (state.isAtRest() ? state : step.before()).clusterTimeNs();
+        if (one.state() == InvocationState.QUEUED && one.deadlineNs() <= dueNs) {
             throw new CheckFailure(
                     "a call waits past its deadline, or has no deadline, at "
                             + state.clusterTimeNs()

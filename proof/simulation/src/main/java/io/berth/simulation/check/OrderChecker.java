@@ -198,6 +198,17 @@ public final class OrderChecker {
                 && after.servedMb() - before.servedMb() >= Math.max(1, before.deficitMb());
     }
 
+    /** Returns whether the tenant had no deficit until contention began a round in this entry. */
+    private static boolean hasAwaitedRound(final String tenant, final Step step) {
+        final LiveTenant before = step.before().tenants().get(tenant);
+        final LiveTenant after = step.after().tenants().get(tenant);
+        return before != null
+                && after != null
+                && before.deficitMb() <= 0
+                && after.round() > before.round()
+                && after.servedMb() == before.servedMb();
+    }
+
     private boolean couldHaveRun(
             final KnownLimits.Function rival,
             final KnownLimits.Function served,
@@ -208,7 +219,8 @@ public final class OrderChecker {
                 || !hasIdleThroughout(rival, step)
                 || leavesRoom(tenant, step.before())
                 || leavesRoom(tenant, step.after())
-                || hasUsedItsRound(tenant, step)) {
+                || hasUsedItsRound(tenant, step)
+                || hasAwaitedRound(tenant, step)) {
             return false;
         }
         if (rival.isReserved()) {
