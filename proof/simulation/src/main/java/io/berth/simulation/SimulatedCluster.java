@@ -33,6 +33,12 @@ public final class SimulatedCluster {
 
     private static final long SESSION_TIMEOUT_NS = 10 * SECOND;
 
+    /** With outages, the leader spends this long on each login, even on one that it refuses. */
+    private static final long LOGIN_NS = 50 * MS;
+
+    /** With outages, the session limit exceeds the number of workers and clients by this much. */
+    private static final int SPARE_SESSIONS = 4;
+
     private record InFlight(
             SimulatedSession session,
             Call message,
@@ -43,6 +49,8 @@ public final class SimulatedCluster {
 
     private final VirtualTime time;
     private final long seed;
+    private final long loginCostNs;
+    private final int maxSessions;
     private final FaultCounts counts;
     private final Wire wire;
     private final RecentLines trace;
@@ -62,6 +70,7 @@ public final class SimulatedCluster {
     private long clockOffsetNs;
     private long lastTimestampNs;
     private long limboUntilNs;
+    private long loginsEndNs;
     private long nextSessionId = 1;
     private boolean reliable;
     private Predicate<List<Call>> heldBack = message -> false;
@@ -78,6 +87,11 @@ public final class SimulatedCluster {
         counts = world.counts;
         wire = world.wire;
         seed = world.settings.seed();
+        loginCostNs = world.settings.outages() ? LOGIN_NS : 0;
+        maxSessions =
+                world.settings.outages()
+                        ? world.settings.workers() + world.settings.clients() + SPARE_SESSIONS
+                        : Integer.MAX_VALUE;
         featureLevel = world.settings.upgrade() ? 2 : FeatureLevel.NEWEST;
         random = SimulationRandom.of(seed, "election", 0);
     }
@@ -260,13 +274,18 @@ public final class SimulatedCluster {
                         time.after(random.between(100 * MS, SECOND), owner::onConnectFailed);
                         return;
                     }
+                    loginsEndNs = Math.max(loginsEndNs, time.nowNs()) + loginCostNs;
+                    if (sessions.size() >= maxSessions) {
+                        time.at(loginsEndNs, owner::onConnectFailed);
+                        return;
+                    }
                     final SimulatedSession session =
                             new SimulatedSession(
                                     nextSessionId++, owner, random, term, time.nowNs());
                     sessions.put(session.id, session);
                     egress.put(session.id, new ArrayDeque<>());
-                    time.after(
-                            loginNs + random.between(MS, 20 * MS),
+                    time.at(
+                            loginsEndNs + loginNs + random.between(MS, 20 * MS),
                             () -> {
                                 if (session.openForOwner) {
                                     owner.onSessionOpened(session);
