@@ -273,6 +273,11 @@ public final class WorkerAgent implements Agent {
         return haltReason;
     }
 
+    /** Returns how many logins to the cluster have succeeded or failed. Agent thread only. */
+    public long logins() {
+        return link.sessions() + link.failedAttempts();
+    }
+
     /** Returns the protocol, which only the worker's thread may read. */
     WorkerProtocol protocol() {
         return protocol;

@@ -41,6 +41,8 @@ public final class FleetDrill {
     private static final long BACK_MS = 5_000;
     private static final long BACK_WITHOUT_SESSIONS_MS = 15_000;
     private static final long OPERATOR_MS = 3_000;
+    private static final int MAX_LOGINS = 2;
+
     private static final String FUNCTION = "web";
     private static final int FRONT_ENDS = 2;
     private static final int HTTP_CALLS = 50;
@@ -135,6 +137,8 @@ public final class FleetDrill {
         final long term = ctx.leader().term();
         ctx.step("SIGKILL to all nodes, whose restart closes every session");
         ctx.killNodes();
+        // A node exits if its election is stuck, and expects to be restarted.
+        ctx.supervise();
         ctx.cluster().nodes().forEach(ctx.cluster()::start);
         ctx.awaitLeaderAfter(term);
         recover(ctx, fleet, workers, "restart", BACK_WITHOUT_SESSIONS_MS);
@@ -148,6 +152,7 @@ public final class FleetDrill {
             final String name,
             final long limitMs) {
         final long electedNs = System.nanoTime();
+        final int earlierLogins = SyntheticFleet.logins(fleet).size();
         ctx.newOperator().status();
         final long operatorMs = Harness.msSince(electedNs);
         // A new leader shows workers as active until they have been silent for 2.5 s.
@@ -161,6 +166,16 @@ public final class FleetDrill {
             }
             LockSupport.parkNanos(LOOK_AGAIN_NS);
         }
+        final long logins =
+                SyntheticFleet.logins(fleet).stream()
+                        .skip(earlierLogins)
+                        .collect(Collectors.groupingBy(worker -> worker, Collectors.counting()))
+                        .values()
+                        .stream()
+                        .reduce(0L, Math::max);
+        ctx.measured(name + "MostLogins", logins);
+        ctx.checkTime(
+                logins <= MAX_LOGINS, "no worker needs more than two logins", logins + " logins");
         ctx.measured(name + "OperatorMs", operatorMs);
         ctx.measured(name + "WorkersBackMs", backMs);
         ctx.checkTime(

@@ -15,6 +15,7 @@ import io.berth.wire.KeyFile;
 import io.berth.worker.WorkerAgent;
 import io.berth.worker.WorkerContext;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
@@ -40,6 +42,7 @@ public final class SyntheticFleet {
 
     private static final String COUNT = "fleet.workers";
     private static final String KEYS = "berth.keys.file";
+    private static final String LOGIN = "a login has ended for ";
     private static final int ZONES = 3;
 
     /**
@@ -87,6 +90,17 @@ public final class SyntheticFleet {
         return process;
     }
 
+    /** Returns the worker's name for each login that has succeeded or failed, oldest first. */
+    public static List<String> logins(final LocalProcess fleet) {
+        try (Stream<String> lines = Files.lines(fleet.logFile())) {
+            return lines.filter(line -> line.contains(LOGIN))
+                    .map(line -> line.substring(line.indexOf(LOGIN) + LOGIN.length()))
+                    .toList();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
     /** Takes the path of its properties file, and runs until it is killed or a worker halts. */
     public static void main(final String[] args) throws IOException, InterruptedException {
         new SyntheticFleet(Path.of(args[0])).run();
@@ -121,6 +135,7 @@ public final class SyntheticFleet {
 
     private void runGroup(final List<WorkerContext> group, final long startNs) {
         final List<WorkerAgent> workers = new ArrayList<>();
+        final long[] logins = new long[group.size()];
         final ErrorHandler errorHandler =
                 problem -> {
                     errors.incrementAndGet();
@@ -156,8 +171,13 @@ public final class SyntheticFleet {
                     nextStartNs = System.nanoTime() + START_INTERVAL_NS;
                 }
                 runDriver(driver.sharedAgentInvoker());
-                for (final WorkerAgent worker : workers) {
+                for (int i = 0; i < workers.size(); i++) {
+                    final WorkerAgent worker = workers.get(i);
                     worker.doWork();
+                    if (logins[i] < worker.logins()) {
+                        logins[i]++;
+                        log.accept(LOGIN + group.get(i).settings().name());
+                    }
                     if (worker.haltReason() != null) {
                         log.accept("a worker has halted: " + worker.haltReason());
                         return;
