@@ -295,6 +295,7 @@ final class CallQueue {
                     break;
                 default:
                     if (nowNs >= call.beginByNs
+                            || core.leader.isPolicyOver(nowNs)
                             || call.state == Call.State.HELD && backlogs.isAbandoned(nowNs, call)) {
                         endLate(nowNs, call);
                     } else if (call.state != Call.State.HELD || !backlogs.shed(nowNs, call)) {

@@ -124,9 +124,12 @@ public final class ClientProtocol {
             return callId;
         }
         final FunctionNames.Entry entry = core.functions.find(request.functionHandle());
-        final boolean isKnown = entry == null || entry.resolved;
+        final boolean isKnown =
+                entry == null
+                        || entry.resolved
+                        || core.session.isAway && core.functions.routeByOtherName(entry, call);
         if (isKnown) {
-            if (entry != null) {
+            if (entry != null && entry.resolved) {
                 names.route(nowNs, entry, call);
             }
             if (booked.begin(nowNs, call)) {

@@ -1,6 +1,7 @@
 package io.berth.client.protocol;
 
 import io.berth.schemas.protocol.FunctionRouteDecoder;
+import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
 import io.berth.wire.SplitMix;
 import java.util.ArrayList;
@@ -18,6 +19,15 @@ final class FunctionNames {
         final int handle;
         final String tenant;
         final String name;
+
+        /** The tenant and the name without its qualifier. */
+        private final String function;
+
+        /**
+         * The version in the name: 0 for $LATEST or no qualifier, and -1 for any other qualifier.
+         */
+        private final int namedVersion;
+
         long generation;
         int waiting;
         boolean resolved;
@@ -41,6 +51,13 @@ final class FunctionNames {
             this.handle = handle;
             this.tenant = tenant;
             this.name = name;
+            final String[] parts = name.split(":", 2);
+            function = tenant + '/' + parts[0];
+            final int number = Qualifier.versionIn(name);
+            namedVersion =
+                    number > 0 || parts.length == 1 || parts[1].equals(Qualifier.LATEST)
+                            ? number
+                            : -1;
         }
 
         void take(final long nowNs, final FunctionRouteDecoder route, final Jitter jitter) {
@@ -67,6 +84,14 @@ final class FunctionNames {
             }
             call.functionId = isSecond ? secondFunctionId : functionId;
             call.outcome.version = isSecond ? secondVersion : version;
+        }
+
+        /** Returns the id of this version if the name leads to it, otherwise 0. */
+        private long idOf(final int wanted) {
+            if (secondWeight > 0 && wanted == secondVersion) {
+                return secondFunctionId;
+            }
+            return wanted == (aliasOf == 0 ? namedVersion : version) ? functionId : 0;
         }
 
         boolean leadsTo(final long id) {
@@ -143,6 +168,27 @@ final class FunctionNames {
                         && entry.askAtNs != Alarm.NEVER
                 ? entry
                 : null;
+    }
+
+    /**
+     * Routes a call of an unresolved version by another name that leads to it, if one is resolved.
+     */
+    boolean routeByOtherName(final Entry wanted, final Call call) {
+
+        final int version = wanted.namedVersion;
+        if (version < 0) {
+            return false;
+        }
+        for (final Entry other : entries) {
+            if (other.resolved
+                    && other.function.equals(wanted.function)
+                    && other.idOf(version) != 0) {
+                call.functionId = other.idOf(version);
+                call.outcome.version = version;
+                return true;
+            }
+        }
+        return false;
     }
 
     int size() {

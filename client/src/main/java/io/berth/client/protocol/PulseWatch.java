@@ -62,6 +62,11 @@ final class PulseWatch {
         }
     }
 
+    /** Whether an outage has outlasted the policy, so that no booking will serve a waiting call. */
+    boolean isPolicyOver(final long nowNs) {
+        return core.session.isAway && !contact.isWithinPolicy(nowNs);
+    }
+
     long nextWakeNs() {
         return core.settings.standingBookings() && core.session.knowsAdvice() ? dueNs : Alarm.NEVER;
     }
@@ -73,6 +78,9 @@ final class PulseWatch {
         final ClientSession session = core.session;
         dueNs = nowNs + INTERVAL_NS;
         session.isAway = ++session.missedPulses > MAX_MISSED && hasPolicy();
+        if (isPolicyOver(nowNs)) {
+            core.alarm.at(nowNs);
+        }
         if (session.state == ClientSession.State.READY) {
             request.wrapAndApplyHeader(core.buffer, 0, core.header).functionsCount(0);
             session.asked(nowNs);

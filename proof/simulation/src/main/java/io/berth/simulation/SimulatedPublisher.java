@@ -75,7 +75,7 @@ final class SimulatedPublisher {
     void onPage(final Call page) {
         final Question question = asked.remove(page.number("correlationId"));
         final List<Qualifier> items = page.argument("items");
-        if (items.isEmpty()) {
+        if (question == null || items.isEmpty()) {
             return;
         }
         listed.put(question.function, items);

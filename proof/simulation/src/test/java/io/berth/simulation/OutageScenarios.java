@@ -6,9 +6,15 @@ import static io.berth.simulation.model.VirtualTime.SECOND;
 
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
+import io.berth.placement.message.VersionMessages.ChangeFunction;
+import io.berth.placement.message.VersionMessages.Guard;
+import io.berth.placement.message.VersionMessages.ListVersions;
+import io.berth.schemas.protocol.FunctionAction;
+import io.berth.simulation.model.Call;
 import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.model.SimulatedCall;
 import io.berth.simulation.workload.FunctionCatalog;
+import io.berth.wire.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +42,7 @@ final class OutageScenarios {
 
     static {
         ALL.put("a client that returns late", OutageScenarios::lateClient);
+        ALL.put("a warm version under another name", OutageScenarios::otherName);
         ALL.put("a client cut off alone", OutageScenarios::alone);
         ALL.put("a lasting booking out of reach", OutageScenarios::outOfReach);
     }
@@ -128,7 +135,10 @@ final class OutageScenarios {
                 start(1).reason == EndReason.UNAVAILABLE,
                 "a call without a booking is not refused at once");
         scenario.pass(5 * SECOND);
-        require(call(0).end == ClientEnd.NOT_RUN, "a call runs beyond the policy");
+        final SimulatedCall late =
+                scenario.client().call(FUNCTION, 60 * SECOND, 25 * SECOND, false, false);
+        scenario.pass(1_100 * MS);
+        require(late.end == ClientEnd.NOT_RUN, "a call runs or waits beyond the policy");
         world.cluster.elect(0);
         world.cluster.logAllCloses();
         scenario.pass(5 * SECOND);
@@ -262,5 +272,50 @@ final class OutageScenarios {
         scenario.client().cutOff(30 * SECOND);
         scenario.changeLeader(3 * SECOND, 0);
         servesFor(35);
+    }
+
+    private void otherName() {
+        reserve(4);
+        change(FunctionAction.PUBLISH, "");
+        change(FunctionAction.SET_ALIAS, "live");
+        require(runs(":live"), "the alias does not run");
+        scenario.pass(3 * SECOND);
+        world.cluster.killLeader();
+        scenario.pass(10 * SECOND);
+        require(runs(":1") && runs(":$LATEST"), "a warm version is refused under another name");
+        require(!runs(":2") && !runs(":other"), "an unknown version runs");
+        world.cluster.elect(0);
+    }
+
+    private void change(final FunctionAction action, final String alias) {
+        world.operator.say(
+                (session, id) ->
+                        new ListVersions(
+                                session, id, 0, FunctionCatalog.tenantOf(FUNCTION), FUNCTION));
+        scenario.pass(SECOND);
+        final Call page = scenario.last("versionPage");
+        world.operator.say(
+                (session, id) ->
+                        new ChangeFunction(
+                                action,
+                                Route.to(alias.isEmpty() ? 0 : 1),
+                                0,
+                                FunctionCatalog.tenantOf(FUNCTION),
+                                FUNCTION,
+                                alias,
+                                new Guard(
+                                        session,
+                                        id,
+                                        page.number("functionId"),
+                                        page.number("revision"),
+                                        "")));
+        scenario.pass(SECOND);
+    }
+
+    private boolean runs(final String qualifier) {
+        final SimulatedCall call =
+                scenario.client().call(FUNCTION + qualifier, 60 * SECOND, 5 * SECOND, false, false);
+        scenario.awaitEnd(call);
+        return Scenario.ran(call);
     }
 }

@@ -231,8 +231,12 @@ public final class Scenario {
     }
 
     Call lastPlaced() {
+        return last("placed");
+    }
+
+    Call last(final String name) {
         return outputs.stream()
-                .filter(output -> output.name().equals("placed"))
+                .filter(output -> output.name().equals(name))
                 .reduce((before, after) -> after)
                 .orElseThrow();
     }
