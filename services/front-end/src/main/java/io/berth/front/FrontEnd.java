@@ -36,6 +36,7 @@ import io.berth.front.invoke.TracingInvoker;
 import io.berth.front.invoke.WorkerSizes;
 import io.berth.front.logs.ClusterLogs;
 import io.berth.front.logs.LogsRoutes;
+import io.berth.front.lookup.OutageLog;
 import io.berth.front.page.PageRoutes;
 import io.berth.front.sts.StsRoutes;
 import io.berth.front.trace.SpanSender;
@@ -243,7 +244,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     private void care() {
+        final OutageLog outages = new OutageLog(cell.leader(), log);
         while (!care.pause(CARE_PERIOD_MS)) {
+            outages.poll();
             // Keep the admin session open, or calls of URLs and routes would wait for a new
             // session. After an outage, a new one is quicker than finding that the old one is gone.
             if (!cell.leader().isAway()
