@@ -8,7 +8,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations such as 250us, 500ms, 10s, 5m and 1h, up to 24 h. */
 public final class DurationConverter implements ITypeConverter<Duration> {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,9})(us|ms|s|m|h)");
+    private static final Pattern FORM =
+            Pattern.compile("(\\d{1,9}) *(us|ms|s|m|h|(?:sec|second|min|minute|hour)s?)");
     private static final Duration LONGEST = Duration.ofHours(24);
 
     @Override
@@ -21,7 +22,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
     }
 
     private static Duration parse(final String text) {
-        final Matcher matcher = FORM.matcher(text);
+        final Matcher matcher = FORM.matcher(text.equals("0") ? "0s" : text.strip());
         if (!matcher.matches()) {
             throw new TypeConversionException(
                     "'" + text + "' is not a duration such as 500ms, 2s or 5m");
@@ -30,8 +31,8 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         return switch (matcher.group(2)) {
             case "us" -> Duration.ofNanos(number * 1_000);
             case "ms" -> Duration.ofMillis(number);
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
+            case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(number);
+            case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(number);
             default -> Duration.ofHours(number);
         };
     }
@@ -82,6 +83,16 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         public Duration convert(final String text) {
             final Matcher days = DAYS.matcher(text);
             return days.matches() ? Duration.ofDays(Long.parseLong(days.group(1))) : parse(text);
+        }
+    }
+
+    /** Parses a duration for which {@code off} means zero. */
+    public static final class OrOff implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(final String text) {
+            return text.equalsIgnoreCase("off")
+                    ? Duration.ZERO
+                    : new DurationConverter().convert(text);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.berth.ops.command;
 import io.berth.client.PolicyInfo;
 import io.berth.errors.Failure;
 import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.DurationConverter;
 import io.berth.placement.OutagePolicy;
 import io.berth.text.PlainText;
 import java.time.Duration;
@@ -22,6 +23,7 @@ final class LeaseOptions extends SettingOptions {
 
     @Option(
             names = "--outage",
+            converter = DurationConverter.OrOff.class,
             paramLabel = "DURATION",
             description =
                     "How long front ends keep serving warm functions without a leader: 0s (off) to 1h. New clusters have 5m.")
