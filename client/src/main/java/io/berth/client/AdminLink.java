@@ -194,7 +194,10 @@ final class AdminLink implements AdminChannel {
                     + " idle clients, or raise berth.sessions.max on the nodes";
         }
         return "no leader reached"
-                + (link.lastFailure().isEmpty() ? "" : " (" + oneLine(link.lastFailure()) + ")");
+                + (link.lastFailure().isEmpty()
+                        ? ""
+                        : " (" + oneLine(link.lastFailure()).replace("ERROR - ", "") + ")")
+                + ": check that a majority of the nodes is running";
     }
 
     private static String oneLine(final String text) {

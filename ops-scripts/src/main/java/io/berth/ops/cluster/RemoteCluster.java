@@ -80,7 +80,7 @@ public final class RemoteCluster implements ClusterNodes {
                                             + given.stream()
                                                     .map(RemoteNode::problem)
                                                     .collect(Collectors.joining("; "))
-                                            + ". This needs TCP to the nodes' ingress ports, and nodes newer than version 0.1"));
+                                            + ". Check that the nodes are running, and that their ingress ports are open for TCP"));
         }
         return cluster;
     }

@@ -146,7 +146,7 @@ public final class LogsCommand extends ReportingCommand {
             } catch (final IOException problem) {
                 if (System.nanoTime() - deadlineNs > 0 || !pause()) {
                     throw new Failure(
-                            "no node responds over TCP (nodes of release 0.1 do not serve logs): "
+                            "logs need a running node, and none responds over TCP: "
                                     + problem.getMessage());
                 }
             }
