@@ -24,6 +24,11 @@ public interface BalancerSession extends MessageOffer, AutoCloseable {
 
     long sessions();
 
+    /** Returns the number of session requests that were sent to a node. */
+    default long logins() {
+        return sessions();
+    }
+
     long failedAttempts();
 
     String lastFailure();

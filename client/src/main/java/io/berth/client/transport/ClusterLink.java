@@ -65,6 +65,7 @@ public final class ClusterLink implements BalancerSession {
     private long nowNs;
     private long malformed;
     private long sessions;
+    private long logins;
     private boolean seeking;
     private long failedAttempts;
     private String lastFailure = "";
@@ -223,6 +224,11 @@ public final class ClusterLink implements BalancerSession {
         return sessions;
     }
 
+    @Override
+    public long logins() {
+        return logins;
+    }
+
     /** Returns the number of failed connection attempts. */
     @Override
     public long failedAttempts() {
@@ -280,6 +286,8 @@ public final class ClusterLink implements BalancerSession {
             connectingSinceNs = nowNs;
         } else if (!isRequestSent && connecting.state().compareTo(State.POLL_RESPONSE) >= 0) {
             isRequestSent = true;
+            logins++;
+            pace.onSent();
             connectingSinceNs = nowNs;
         }
         final AeronCluster connected;

@@ -23,6 +23,7 @@ final class LoginPace {
     private long jitterState;
     private long pauseNs = FIRST_PAUSE_NS;
     private int unanswered;
+    private int requests;
 
     /**
      * {@code hastyNs} limits a worker's first attempts. Other peers pass {@link Long#MAX_VALUE}.
@@ -45,9 +46,14 @@ final class LoginPace {
         return unanswered;
     }
 
+    /** Notes that an attempt has reached a node. Only the first such attempt hurries. */
+    void onSent() {
+        requests++;
+    }
+
     /** Returns the timeout for reaching a node or, once the request is sent, for its response. */
     long limitNs(final boolean isSent) {
-        if (hurries()) {
+        if (hurries() && !(isSent && requests > 1)) {
             return hastyNs;
         }
         return isSent && isOfWorker() ? QUEUED_NS : ATTEMPT_NS;
@@ -75,6 +81,7 @@ final class LoginPace {
     }
 
     void onSuccess() {
+        requests = 0;
         unanswered = 0;
         pauseNs = FIRST_PAUSE_NS;
     }

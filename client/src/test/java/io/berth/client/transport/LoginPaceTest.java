@@ -37,6 +37,17 @@ class LoginPaceTest {
     }
 
     @Test
+    void shouldAbandonOnlyOneRequestThatHasReachedANode() {
+        worker.onSent();
+        assertEquals(List.of(1_000L, 1_000L), limitsMs(worker));
+        worker.onFailure(false, true);
+
+        worker.onSent();
+
+        assertEquals(List.of(1_000L, 10_000L), limitsMs(worker));
+    }
+
+    @Test
     void shouldGiveOtherPeersThreeSeconds() {
         assertEquals(List.of(3_000L, 3_000L), limitsMs(new LoginPace(Long.MAX_VALUE, 1)));
     }

@@ -273,9 +273,9 @@ public final class WorkerAgent implements Agent {
         return haltReason;
     }
 
-    /** Returns how many logins to the cluster have succeeded or failed. Agent thread only. */
+    /** Returns how many session requests were sent to a node. Agent thread only. */
     public long logins() {
-        return link.sessions() + link.failedAttempts();
+        return link.logins();
     }
 
     /** Returns the protocol, which only the worker's thread may read. */

@@ -42,7 +42,7 @@ public final class SyntheticFleet {
 
     private static final String COUNT = "fleet.workers";
     private static final String KEYS = "berth.keys.file";
-    private static final String LOGIN = "a login has ended for ";
+    private static final String LOGIN = "a session request was sent by ";
     private static final int ZONES = 3;
 
     /**
@@ -90,7 +90,7 @@ public final class SyntheticFleet {
         return process;
     }
 
-    /** Returns the worker's name for each login that has succeeded or failed, oldest first. */
+    /** Returns the worker's name for each session request, oldest first. */
     public static List<String> logins(final LocalProcess fleet) {
         try (Stream<String> lines = Files.lines(fleet.logFile())) {
             return lines.filter(line -> line.contains(LOGIN))
