@@ -173,4 +173,23 @@ class EvaluationTest {
         assertTrue(error(doubling.toString()).contains("expands to more than"));
         assertTrue(error(chain.toString()).endsWith("nested more than 200 levels deep"));
     }
+
+    @Test
+    void shouldTreatYesAndOffAsBooleansWhereverTheyAreUsed() {
+        final String template =
+                Plans.FUNCTION
+                        + """
+                              Environment:
+                                Variables: {ON: off, IF: !If [On, strict, lax], MAP: !FindInMap [M, !Ref Strict, 1.10]}
+                        Parameters: {Strict: {Type: String, Default: yes, AllowedValues: [yes, no]}}
+                        Conditions: {On: !Equals [!Ref Strict, true]}
+                        Mappings: {M: {yes: {1.10: a}, no: {1.10: b}}}
+                        """;
+        final Map<String, String> strict = Map.of("ON", "false", "IF", "strict", "MAP", "a");
+        assertEquals(strict, Plans.read(template).functions().get(0).environment());
+        assertEquals(strict, Plans.read(template, "Strict=yes").functions().get(0).environment());
+        assertEquals(
+                Map.of("ON", "false", "IF", "lax", "MAP", "b"),
+                Plans.read(template, "Strict=no").functions().get(0).environment());
+    }
 }

@@ -1,6 +1,7 @@
 package io.berth.templates.cloudformation;
 
 import io.berth.templates.MissingValue;
+import io.berth.templates.document.Dialect;
 import io.berth.templates.document.Node;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ final class Conditions {
 
     /** Returns the result of the condition that {@code name} names. */
     Truth named(final Node name) {
-        final String key = name.text();
+        final String key = Dialect.CLOUDFORMATION.keyOf(declared, name);
         if (!declared.has(key)) {
             throw name.error("the template has no condition " + key + ": check its spelling");
         }

@@ -3,6 +3,7 @@ package io.berth.templates.cloudformation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.templates.MissingValue;
+import io.berth.templates.document.Dialect;
 import io.berth.templates.document.Node;
 import java.util.Arrays;
 import java.util.Base64;
@@ -241,14 +242,15 @@ final class Evaluator {
         final List<Node> keys = arguments(argument, 3, 4);
         Node found = mappings;
         for (final Node key : keys.subList(0, 3)) {
-            if (!found.has(key.text())) {
+            final String name = Dialect.CLOUDFORMATION.keyOf(found, key);
+            if (!found.has(name)) {
                 if (keys.size() == 4) {
                     return keys.get(3).get("DefaultValue");
                 }
                 throw written.error(
                         "Fn::FindInMap finds no key '%s' in Mappings".formatted(key.text()));
             }
-            found = found.get(key.text());
+            found = found.get(name);
         }
         return found;
     }

@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
+import io.berth.templates.document.Dialect;
 import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,13 +80,27 @@ final class Parameters {
         if (text == null && (preset.isAbsent() || isStored(declaration))) {
             return ask(declaration, name, describe(declaration), needs);
         }
-        final Node value = text == null ? preset : Node.text(declaration.position(), text);
+        final Node value = text == null ? preset : asAllowed(declaration, text);
         if (!isList(declaration) || value.isList()) {
             return value;
         }
         return Node.list(
                 value.position(),
-                split(value.text()).stream().map(one -> Node.text(value.position(), one)).toList());
+                split(value.text()).stream()
+                        .map(one -> asAllowed(declaration, one).at(value.position()))
+                        .toList());
+    }
+
+    /**
+     * With {@code AllowedValues: [yes, no]}, a given {@code yes} means what it means there: true.
+     */
+    private static Node asAllowed(final Node declaration, final String text) {
+        final List<Node> allowed = declaration.get("AllowedValues").items();
+        final String unquoted = Dialect.CLOUDFORMATION.read(declaration.position(), text).text();
+        return allowed.stream()
+                .filter(one -> one.text("").equals(one.isLiteral() ? unquoted : text))
+                .findFirst()
+                .orElse(Node.text(declaration.position(), text));
     }
 
     private static String describe(final Node declaration) {
@@ -118,7 +133,7 @@ final class Parameters {
         final String subject = "the parameter " + name + " must ";
         final String whole = given.get(name);
         for (final String value : isList(declaration) ? split(whole) : List.of(whole)) {
-            if (!allowed.isEmpty() && !allowed.contains(value)) {
+            if (!allowed.isEmpty() && !allowed.contains(asAllowed(declaration, value).text())) {
                 throw declaration.error(subject + "be one of " + String.join(", ", allowed));
             }
             final String pattern = declaration.get("AllowedPattern").text("");

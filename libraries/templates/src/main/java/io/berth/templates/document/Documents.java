@@ -22,30 +22,41 @@ public final class Documents {
 
     private Documents() {}
 
-    /** Returns the file's value, with short tags such as {@code !Ref} in their long form. */
+    /**
+     * Reads a file as CloudFormation does, with short tags such as {@code !Ref} in their long form.
+     */
     public static Node load(final Path file) {
         return parse(file, text(file));
     }
 
     /** Like {@link #load}, for text that is already in memory. */
     public static Node parse(final Path file, final String text) {
+        return parse(file, text, Dialect.CLOUDFORMATION);
+    }
+
+    public static Node parse(final Path file, final String text, final Dialect dialect) {
         final String start = text.stripLeading();
         if (!start.startsWith("{") && !start.startsWith("[") && !start.startsWith("//")) {
-            return YamlTree.parse(file, text);
+            return YamlTree.parse(file, text, dialect);
         }
         // JSON may be indented with tabs, which YAML forbids, but YAML may also begin with a brace.
         try {
-            return JsonTree.parse(file, text);
+            return JsonTree.parse(file, text, dialect);
         } catch (final TemplateException ex) {
             if (file.toString().endsWith(".json")) {
                 throw ex;
             }
-            return YamlTree.parse(file, text);
+            return YamlTree.parse(file, text, dialect);
         }
     }
 
     /** Returns a file in UTF-8 or UTF-16 as text, without byte order mark and carriage returns. */
     public static String text(final Path file) {
+        return textWithReturns(file).replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    /** Like {@link #text}, but keeps the line endings. */
+    public static String textWithReturns(final Path file) {
         final Position position = new Position(file, 0);
         if (!Files.isRegularFile(file)) {
             throw new TemplateException(
@@ -61,7 +72,7 @@ public final class Documents {
             throw new TemplateException(
                     position, "the file is larger than the limit of " + MAX_FILE_MIB + " MiB");
         }
-        final String text = decode(file, bytes).replace("\r\n", "\n").replace('\r', '\n');
+        final String text = decode(file, bytes);
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 

@@ -24,17 +24,19 @@ final class JsonTree {
                     .build();
 
     private final Path file;
+    private final Dialect dialect;
     private final JsonParser parser;
     private long values;
 
-    private JsonTree(final Path file, final JsonParser parser) {
+    private JsonTree(final Path file, final JsonParser parser, final Dialect dialect) {
         this.file = file;
+        this.dialect = dialect;
         this.parser = parser;
     }
 
-    static Node parse(final Path file, final String text) {
+    static Node parse(final Path file, final String text, final Dialect dialect) {
         try (JsonParser parser = FACTORY.createParser(text)) {
-            final JsonTree tree = new JsonTree(file, parser);
+            final JsonTree tree = new JsonTree(file, parser, dialect);
             final Node root =
                     parser.nextToken() == null ? Node.absent(new Position(file, 0)) : tree.value(0);
             if (parser.nextToken() != null) {
@@ -65,7 +67,10 @@ final class JsonTree {
             case START_ARRAY -> Node.list(position, items(depth));
             case VALUE_STRING -> Node.text(position, parser.getText());
             case VALUE_NULL -> Node.absent(position);
-            default -> Node.literal(position, parser.getText());
+            default ->
+                    dialect == Dialect.SERVERLESS
+                            ? dialect.read(position, parser.getText())
+                            : Node.literal(position, parser.getText());
         };
     }
 

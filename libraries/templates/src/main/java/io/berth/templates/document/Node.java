@@ -30,7 +30,7 @@ public final class Node {
 
     private static final int MAX_QUOTED = 60;
     private static final Pattern NUMBER =
-            Pattern.compile("-?(?:0|[1-9]\\d{0,30})(?:\\.\\d{1,30})?");
+            Pattern.compile("-?(?:0|[1-9]\\d{0,30})(?:\\.\\d{1,30})?(?:e[-+]\\d{1,3})?");
 
     private enum Kind {
         ABSENT,
@@ -172,9 +172,7 @@ public final class Node {
         return kind == Kind.MAP;
     }
 
-    /**
-     * Returns any scalar. {@code 1.0} and {@code 007} keep their zeros; booleans are in lower case.
-     */
+    /** Returns any scalar. Booleans are in lower case. */
     public String text() {
         if (!isScalar()) {
             throw mustBe("text");

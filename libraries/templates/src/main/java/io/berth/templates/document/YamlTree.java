@@ -30,12 +30,13 @@ final class YamlTree {
     private static final String MERGE = "<<";
 
     private final Path file;
+    private final Dialect dialect;
     private final Parser parser;
     private final Map<String, Node> anchors = new HashMap<>();
     private long values;
     private long mergedEntries;
 
-    private YamlTree(final Path file, final String text) {
+    private YamlTree(final Path file, final String text, final Dialect dialect) {
         // With a smaller buffer, the time for a long scalar is quadratic.
         final LoadSettings settings =
                 LoadSettings.builder()
@@ -43,12 +44,13 @@ final class YamlTree {
                         .setCodePointLimit(Integer.MAX_VALUE)
                         .build();
         this.file = file;
+        this.dialect = dialect;
         this.parser = new ParserImpl(settings, new StreamReader(settings, text));
     }
 
-    static Node parse(final Path file, final String text) {
+    static Node parse(final Path file, final String text, final Dialect dialect) {
         try {
-            return new YamlTree(file, text).document();
+            return new YamlTree(file, text, dialect).document();
         } catch (final MarkedYamlEngineException ex) {
             throw invalid(file, ex);
         } catch (final ReaderException ex) {
@@ -122,12 +124,12 @@ final class YamlTree {
         return node;
     }
 
-    private static Node scalar(final Position position, final ScalarEvent scalar) {
+    private Node scalar(final Position position, final ScalarEvent scalar) {
         final String text = scalar.getValue();
-        if (!scalar.isPlain() || scalar.getTag().filter(YamlTree::makesText).isPresent()) {
+        if (scalar.getTag().map(YamlTree::makesText).orElse(!scalar.isPlain())) {
             return Node.text(position, text);
         }
-        return NULLS.contains(text) ? Node.absent(position) : Node.literal(position, text);
+        return NULLS.contains(text) ? Node.absent(position) : dialect.read(position, text);
     }
 
     private static boolean makesText(final String tag) {
@@ -171,8 +173,11 @@ final class YamlTree {
             if (key.isMap() || key.isList()) {
                 throw key.error("a key must be text: put a value that begins with '{' in quotes");
             }
+            final boolean isConverted = dialect == Dialect.SERVERLESS && key.isLiteral();
             final String name =
-                    event instanceof final ScalarEvent scalar ? scalar.getValue() : key.text("");
+                    event instanceof final ScalarEvent scalar && !isConverted
+                            ? scalar.getValue()
+                            : key.text("");
             final Node value = value(depth + 1).at(key.position());
             if (name.equals(MERGE)) {
                 merge(value, entries);

@@ -4,6 +4,7 @@ import io.berth.templates.Application;
 import io.berth.templates.Inputs;
 import io.berth.templates.Omission;
 import io.berth.templates.cloudformation.StackReader;
+import io.berth.templates.document.Dialect;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
 import io.berth.templates.serverless.ServerlessReader;
@@ -27,9 +28,11 @@ public final class Templates {
 
     /** Reads a template, or throws {@link TemplateException}. It needs no code and no cluster. */
     public static Application read(final Path template, final Inputs inputs) {
-        final Node root = Documents.load(template);
+        final String text = Documents.text(template);
+        final Node root = Documents.parse(template, text);
         if (ServerlessReader.recognises(root)) {
-            return ServerlessReader.read(root, inputs);
+            return ServerlessReader.read(
+                    Documents.parse(template, text, Dialect.SERVERLESS), inputs);
         }
         final Inputs named =
                 new Inputs(

@@ -1,8 +1,10 @@
 package io.berth.templates.serverless;
 
+import io.berth.templates.document.Dialect;
 import io.berth.templates.document.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,7 +33,10 @@ record Expression(List<Part> parts) {
         private static final Pattern SOURCE =
                 Pattern.compile("\\s*+([a-z][\\w.-]*+)(?=\\(|:(?!:))");
 
-        private static final Pattern WORD = Pattern.compile("null|true|false|-?\\d++(?:\\.\\d++)?");
+        private static final Pattern WORD =
+                Pattern.compile("null|true|false|-?\\d++(?:\\.\\d++)?(?:[eE]-?\\d++)?");
+        private static final Pattern ESCAPE =
+                Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|([\"\\\\/bfnrt]))");
         private static final Expression NOTHING = new Expression(List.of());
 
         private final Node scalar;
@@ -48,9 +53,8 @@ record Expression(List<Part> parts) {
             final List<Part> parts = new ArrayList<>();
             final StringBuilder plain = new StringBuilder();
             while (next < text.length() && ends.indexOf(text.charAt(next)) < 0) {
-                if (text.startsWith("\\${", next)) {
-                    plain.append("${");
-                    next += "\\${".length();
+                if (text.charAt(next) == '\\') {
+                    plain.append(backslashes());
                 } else if (isAtVariable()) {
                     add(parts, plain.toString());
                     plain.setLength(0);
@@ -61,6 +65,20 @@ record Expression(List<Part> parts) {
             }
             add(parts, ends.isEmpty() ? plain.toString() : plain.toString().stripTrailing());
             return new Expression(parts);
+        }
+
+        /** Before a variable, two backslashes stand for one, and an odd one makes it plain text. */
+        private String backslashes() {
+            final int start = next;
+            while (text.startsWith("\\", next)) {
+                next++;
+            }
+            final int count = next - start;
+            if (!text.startsWith("${", next)) {
+                return text.substring(start, next);
+            }
+            next += count % 2;
+            return "\\".repeat(count / 2) + "$".repeat(count % 2);
         }
 
         private void add(final List<Part> parts, final String plain) {
@@ -119,7 +137,7 @@ record Expression(List<Part> parts) {
             return new Constant(
                     word.group().equals("null")
                             ? Node.absent(scalar.position())
-                            : Node.literal(scalar.position(), word.group()));
+                            : Dialect.SERVERLESS.read(scalar.position(), word.group()));
         }
 
         private Expression operand(final String ends) {
@@ -144,7 +162,17 @@ record Expression(List<Part> parts) {
             return new Constant(
                     Node.text(
                             scalar.position(),
-                            quote == '"' ? inner.replaceAll("\\\\([\"\\\\])", "$1") : inner));
+                            quote == '"'
+                                    ? ESCAPE.matcher(inner).replaceAll(Parser::unescaped)
+                                    : inner));
+        }
+
+        private static String unescaped(final MatchResult escape) {
+            final int character =
+                    escape.group(1) == null
+                            ? "\"\\/\b\f\n\r\t".charAt("\"\\/bfnrt".indexOf(escape.group(2)))
+                            : Integer.parseInt(escape.group(1), 16);
+            return Matcher.quoteReplacement(Character.toString(character));
         }
 
         private void skipBlanks() {

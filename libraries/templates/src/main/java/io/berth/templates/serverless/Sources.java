@@ -4,6 +4,7 @@ import io.berth.aws.Arn;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Position;
+import io.berth.templates.document.Dialect;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
 import java.nio.file.Files;
@@ -91,7 +92,9 @@ final class Sources {
     Node valueOf(final Lookup lookup) {
         final Node ofUser = given(lookup.user().position(), lookup.name());
         if (!ofUser.isAbsent()) {
-            return ofUser;
+            return lookup.source().equals("param")
+                    ? variables.outermost(ofUser.at(lookup.user().position()))
+                    : ofUser;
         }
         return switch (lookup.source()) {
             case "self" -> self(lookup);
@@ -99,7 +102,7 @@ final class Sources {
             case "env" ->
                     required(
                             lookup,
-                            lookup.text(environment.get(lookup.address())),
+                            variables.outermost(lookup.text(environment.get(lookup.address()))),
                             "an environment variable that is not set");
             case "param" ->
                     required(
@@ -167,6 +170,8 @@ final class Sources {
         for (final String key : keys) {
             if (findings.isUnknown(node)) {
                 node = partOfUnknown(node, key);
+            } else if (node.isList() && key.equals("length")) {
+                node = Nodes.of(node.position(), node.items().size());
             } else if (node.isList()
                     && key.matches("\\d{1,6}")
                     && Integer.parseInt(key) < node.items().size()) {
@@ -255,8 +260,8 @@ final class Sources {
             files.put(
                     path,
                     DOCUMENT.matcher(lookup.argument()).matches()
-                            ? Documents.load(path)
-                            : Node.text(new Position(path, 1), Documents.text(path)));
+                            ? Documents.parse(path, Documents.text(path), Dialect.SERVERLESS)
+                            : Node.text(new Position(path, 1), Documents.textWithReturns(path)));
         }
         return required(
                 lookup,

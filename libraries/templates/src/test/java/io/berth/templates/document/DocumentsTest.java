@@ -51,10 +51,15 @@ class DocumentsTest {
     }
 
     @Test
-    void shouldKeepTheTextOfScalars() {
+    void shouldReadCloudFormationAsYaml11() {
         assertEquals(
-                List.of("2010-09-09", "1.10", "007", "no", "0x1F", "true"),
-                parse("[2010-09-09, 1.10, 007, no, 0x1F, True]").items().stream()
+                List.of(
+                        "2010-09-09 1.1 2.0 8 089 1000 750 1e3 false true y no on 31 true"
+                                .split(" ")),
+                parse(
+                                "[2010-09-09, 1.10, 2.0, 010, 089, 1_000, 12:30, 1e3, no, ON, y, 'no', !!str on, 0x1F, True]")
+                        .items()
+                        .stream()
                         .map(Node::text)
                         .toList());
     }
