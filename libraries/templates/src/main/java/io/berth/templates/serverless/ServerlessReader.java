@@ -109,7 +109,7 @@ public final class ServerlessReader {
                         ".env")) {
             final Path path = Service.pathOf(file, Node.text(stage.position(), name));
             if (Files.isRegularFile(path)) {
-                DotEnv.load(path, environment);
+                DotEnv.load(path, environment, findings);
                 files.add(path);
                 if (!readsBoth) {
                     return;

@@ -217,4 +217,20 @@ class VariablesTest {
         project.write(".env", "A=$B\nB=$A\n");
         assertTrue(project.refusal("", "useDotenv: true").contains("depends on itself"));
     }
+
+    @Test
+    void shouldReadDotenvAsTheFrameworkDoesAndReportWhatItDrops() {
+        project.write(
+                ".env",
+                "A=\"pa\\$sword9\"\nB=\"C:\\temp\"\nC=ab#cd\nD=`a\nb` # note\nstray\nE=pa$sword9");
+        final Application application =
+                project.read(
+                        "",
+                        "useDotenv: true\n"
+                                + service("${env:A} ${env:B} ${env:C} ${env:D} ${env:E}"));
+        assertEquals("pa$sword9 C:\\temp ab a\nb pa", valueIn(application));
+        assertEquals(
+                List.of("3 the end of C", "6 this line", "7 a part of E"),
+                Project.omissions(application, false));
+    }
 }
