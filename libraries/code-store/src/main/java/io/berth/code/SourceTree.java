@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -29,33 +30,38 @@ public final class SourceTree {
 
     private final Path root;
     private final SortedMap<String, Source> sources = new TreeMap<>();
-    private final Selection selection;
+    private final Set<String> skipped;
     private long bytes;
-
-    /** Narrows the files of a directory. Names are relative to it, with {@code /} between parts. */
-    public interface Selection {
-        Selection ALL = name -> true;
-
-        /** Whether to pack this file, or the directory itself if the name ends in a slash. */
-        boolean includes(String name);
-
-        /** Whether this directory, whose name ends in a slash, may hold included files. */
-        default boolean searches(final String directory) {
-            return true;
-        }
-    }
 
     /** A file to pack. {@code link} is a symbolic link's target, or null for other files. */
     private record Source(Path path, int mode, String link, long size, FileTime modified) {}
 
     /** Scans the files without reading them. Throws {@link BadCode} if they are not valid code. */
     public SourceTree(final Path path) throws IOException {
-        this(path, Selection.ALL);
+        this(path, Set.of());
     }
 
-    /** Scans only the selected files. Only they count toward the limits. */
-    public SourceTree(final Path path, final Selection selection) throws IOException {
-        this.selection = selection;
+    /**
+     * Takes files that the caller has selected, by their names in the zip.
+     *
+     * @param links the names that stay symbolic links, within {@code directory}. Other links are
+     *     followed.
+     */
+    public SourceTree(final Path directory, final Map<String, Path> files, final Set<String> links)
+            throws IOException {
+        skipped = Set.of();
+        root = directory.toRealPath();
+        for (final Map.Entry<String, Path> file : files.entrySet()) {
+            add(file.getValue().toRealPath(), file.getKey());
+        }
+        for (final String link : links) {
+            add(root.resolve(Utf8Paths.of(link)), link);
+        }
+    }
+
+    /** Scans all files but those with a name in {@code skipped}, at any depth. */
+    public SourceTree(final Path path, final Set<String> skipped) throws IOException {
+        this.skipped = skipped;
         root = path.toRealPath();
         if (Files.isDirectory(root)) {
             addAll(root, "");
@@ -79,9 +85,12 @@ public final class SourceTree {
         try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
             for (final Path child : children) {
                 final String name = Utf8Paths.text(child.getFileName());
+                if (skipped.contains(name) || isLeftOut(child)) {
+                    continue;
+                }
                 if (name.equals(Bytecode.DIRECTORY)) {
-                    addBytecode(child, prefix + name + '/');
-                } else if (!LEFT_OUT.matcher(name).matches()) {
+                    addAll(child, prefix + name + '/');
+                } else {
                     add(child, prefix + name);
                 }
             }
@@ -89,26 +98,25 @@ public final class SourceTree {
     }
 
     /**
-     * Adds the bytecode that was compiled for deployment. The usual kind depends on file times, and
-     * appears whenever the code runs locally, which must not change the zip.
+     * Returns whether an entry of a directory is no part of the code. Bytecode is a part only if it
+     * was compiled for deployment. The usual kind depends on file times, and appears whenever the
+     * code runs locally, which must not change the zip.
      */
-    private void addBytecode(final Path directory, final String prefix) throws IOException {
-        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
-                && Files.isReadable(directory)) {
-            for (final Path file : FileTrees.list(directory)) {
-                if (Files.isReadable(file) && Bytecode.isCheckedByHash(file)) {
-                    add(file, prefix + Utf8Paths.text(file.getFileName()));
-                }
-            }
+    public static boolean isLeftOut(final Path entry) throws IOException {
+        if (entry.getParent().endsWith(Bytecode.DIRECTORY)) {
+            return !Files.isReadable(entry) || !Bytecode.isCheckedByHash(entry);
         }
+        if (entry.endsWith(Bytecode.DIRECTORY)) {
+            return !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) || !Files.isReadable(entry);
+        }
+        return LEFT_OUT.matcher(entry.getFileName().toString()).matches()
+                || Files.isDirectory(entry) && belongsToThisMachine(entry);
     }
 
     private void add(final Path path, final String name) throws IOException {
         final PosixFileAttributes file =
                 Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-        if (file.isDirectory() ? !selection.searches(name + '/') : !selection.includes(name)) {
-            return;
-        }
+
         if (file.isRegularFile()) {
             final int mode =
                     file.permissions().contains(PosixFilePermission.OWNER_EXECUTE)
@@ -128,26 +136,16 @@ public final class SourceTree {
             if (!target.startsWith(root)) {
                 throw ZipLayout.linkLeadsOut(name, target);
             }
-            if (Files.isRegularFile(target)
-                    && !selection.includes(Utf8Paths.text(root.relativize(target)))) {
-                return;
-            }
+
             final String link = "./" + Utf8Paths.text(path.getParent().relativize(target));
             sources.put(
                     name,
                     new Source(
                             path, UnixStat.LINK_FLAG | UnixStat.DEFAULT_LINK_PERM, link, 0, null));
-        } else if (file.isDirectory() && !belongsToThisMachine(path)) {
-            if (selection.includes(name + '/')) {
-                sources.put(
-                        name + '/',
-                        new Source(
-                                path,
-                                UnixStat.DIR_FLAG | UnixStat.DEFAULT_DIR_PERM,
-                                null,
-                                0,
-                                null));
-            }
+        } else if (file.isDirectory()) {
+            sources.put(
+                    name + '/',
+                    new Source(path, UnixStat.DIR_FLAG | UnixStat.DEFAULT_DIR_PERM, null, 0, null));
             addAll(path, name + '/');
         }
         Archive.checkUnpacked(bytes);

@@ -9,11 +9,11 @@ import java.nio.file.Path;
  * Converts file names as UTF-8 in any locale; in a service's default locale, Java would reject
  * non-ASCII names. The conversion uses URIs, which preserve the bytes.
  */
-final class Utf8Paths {
+public final class Utf8Paths {
     private Utf8Paths() {}
 
     /** Returns the relative path for a slash-separated name. */
-    static Path of(final String name) {
+    public static Path of(final String name) {
         final String escaped =
                 URLEncoder.encode(name, StandardCharsets.UTF_8)
                         .replace("+", "%20")
@@ -23,7 +23,7 @@ final class Utf8Paths {
     }
 
     /** Returns a relative path as a slash-separated name. */
-    static String text(final Path relative) {
+    public static String text(final Path relative) {
         return Path.of("/").resolve(relative).toUri().getPath().replaceAll("^/|/$", "");
     }
 }

@@ -11,19 +11,21 @@ public sealed interface CodeSpec {
     /**
      * A directory, zip, jar or single file.
      *
-     * @param patterns for a directory, the Serverless Framework's glob patterns. All files start as
-     *     included, a pattern with a leading {@code !} excludes, and the last match decides.
-     * @param excludesDevDependencies whether npm's development dependencies are left out.
+     * @param rules the Serverless Framework's rules for a directory, or null to pack it whole.
      * @param buildStep what the template expects to run before packing, such as {@code esbuild} or
      *     {@code serverless-webpack}, or empty.
      */
-    record Local(
-            Position position,
-            Path path,
-            List<String> patterns,
-            boolean excludesDevDependencies,
-            String buildStep)
-            implements CodeSpec {}
+    record Local(Position position, Path path, Rules rules, String buildStep) implements CodeSpec {}
+
+    /**
+     * The settings in {@code package}. A leading {@code !} reverses a pattern of either list.
+     *
+     * @param excludes the framework's own exclusions, and {@code exclude}.
+     * @param patterns {@code include} and {@code patterns}.
+     * @param npmRoot the directory whose development dependencies are left out, or null to keep
+     *     them.
+     */
+    record Rules(List<String> excludes, List<String> patterns, Path npmRoot) {}
 
     /** Source text in the template, which becomes one file such as {@code index.py}. */
     record Inline(Position position, String fileName, String text) implements CodeSpec {}

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -140,11 +141,7 @@ final class CodePacks implements AutoCloseable {
 
     private static Object sourceOf(final CodeSpec code, final boolean isJava) {
         return code instanceof CodeSpec.Local local
-                ? List.of(
-                        local.path().toAbsolutePath().normalize(),
-                        local.patterns(),
-                        local.excludesDevDependencies(),
-                        isJava)
+                ? Arrays.asList(local.path().toAbsolutePath().normalize(), local.rules(), isJava)
                 : List.of(((CodeSpec.Inline) code).fileName(), ((CodeSpec.Inline) code).text());
     }
 
@@ -164,13 +161,10 @@ final class CodePacks implements AutoCloseable {
         return isJava ? LocalCode.built(code.path()) : code.path();
     }
 
-    private static SourceTree treeOf(final CodeSpec.Local code, final Path path)
-            throws IOException {
-        return Files.isDirectory(path)
-                ? new SourceTree(
-                        path,
-                        new FileSelection(path, code.patterns(), code.excludesDevDependencies()))
-                : new SourceTree(path);
+    static SourceTree treeOf(final CodeSpec.Local code, final Path path) throws IOException {
+        return code.rules() != null && Files.isDirectory(path)
+                ? FileSelection.of(path, code.rules())
+                : new SourceTree(path, FileSearch.TOOL_OUTPUT);
     }
 
     private Archive pack(final CodeSpec.Local code, final boolean isJava) throws IOException {

@@ -1,63 +1,137 @@
 package io.berth.ops.apps;
 
 import io.berth.code.SourceTree;
+import io.berth.code.Utf8Paths;
+import io.berth.templates.CodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The files of a directory that a template wants packed. */
-final class FileSelection implements SourceTree.Selection {
-    /** The output of other deployment tools, which holds copies of the code. */
-    private static final Pattern LEFT_OUT = Pattern.compile("(?s)(.*/)?\\.(aws-sam|serverless)/");
-
-    private final List<Rule> rules = new ArrayList<>();
+/**
+ * Selects the files that the Serverless Framework packs, in its two steps. First, each including
+ * pattern finds files, except where a later pattern excludes them. Then the last matching rule
+ * decides on each file, with {@code exclude} first and the development dependencies last.
+ */
+final class FileSelection {
+    private final Path root;
     private final Set<String> development;
+
+    /** The last rule comes first. */
+    private final List<Rule> rules = new ArrayList<>();
+
+    private final SortedMap<String, Path> files = new TreeMap<>();
 
     private record Rule(Glob glob, boolean includes) {}
 
-    FileSelection(
-            final Path directory,
-            final List<String> patterns,
-            final boolean excludesDevDependencies)
-            throws IOException {
-        for (final String pattern : patterns) {
-            final boolean excludes = pattern.startsWith("!");
-            rules.add(0, new Rule(new Glob(pattern.substring(excludes ? 1 : 0)), !excludes));
-        }
+    private FileSelection(final Path directory, final CodeSpec.Rules written) throws IOException {
+        root = directory.toRealPath();
         development =
-                excludesDevDependencies && Files.isDirectory(directory)
-                        ? NodePackages.onlyForDevelopment(directory)
-                        : Set.of();
+                written.npmRoot() == null
+                        ? Set.of()
+                        : NodePackages.onlyForDevelopment(written.npmRoot());
+        written.excludes().forEach(pattern -> addRule(pattern, false));
+        written.patterns().forEach(pattern -> addRule(pattern, true));
     }
 
-    @Override
-    public boolean includes(final String name) {
-        return rules.stream()
-                .filter(rule -> rule.glob.matches(name))
-                .map(Rule::includes)
-                .findFirst()
-                .orElseGet(() -> !isForDevelopment(name));
+    static SourceTree of(final Path directory, final CodeSpec.Rules written) throws IOException {
+        final FileSelection selection = new FileSelection(directory, written);
+        selection.search(written.patterns()).forEach(selection::offer);
+        final Set<String> links = selection.linksToPackages();
+        links.forEach(
+                link -> {
+                    selection.files.remove(link);
+                    selection.below(link).clear();
+                });
+        return new SourceTree(selection.root, selection.files, links);
     }
 
-    @Override
-    public boolean searches(final String directory) {
-        // A later pattern may include something within an excluded directory.
-        return !LEFT_OUT.matcher(directory).matches()
-                && (rules.stream().anyMatch(Rule::includes) || !isForDevelopment(directory));
+    private void addRule(final String pattern, final boolean includes) {
+        final boolean isReversed = pattern.startsWith("!");
+        rules.add(
+                0,
+                new Rule(new Glob(pattern.substring(isReversed ? 1 : 0)), includes != isReversed));
     }
 
-    private boolean isForDevelopment(final String name) {
-        for (int end = name.length();
-                end > 0 && !development.isEmpty();
-                end = name.lastIndexOf('/', end - 1)) {
-            if (development.contains(name.substring(0, end))) {
-                return true;
+    private SortedMap<String, Path> search(final List<String> written) throws IOException {
+        final List<String> patterns =
+                Stream.concat(Stream.of("**"), written.stream()).distinct().toList();
+        final SortedMap<String, Path> found = new TreeMap<>();
+        final List<String> ignored = new ArrayList<>();
+        for (int i = patterns.size() - 1; i >= 0; i--) {
+            final String pattern = patterns.get(i);
+            if (pattern.startsWith("!")) {
+                ignored.add(pattern.substring(1));
+            } else {
+                found.putAll(
+                        new FileSearch(root, ignored, name -> !development.contains(name))
+                                .find(pattern));
             }
         }
-        return false;
+        return found;
+    }
+
+    /** Of two files with one name in the zip, the service's own wins. */
+    private void offer(final String name, final Path file) {
+        if (pathsTo(name).noneMatch(development::contains)
+                && rules.stream()
+                        .filter(rule -> rule.glob.matches(name))
+                        .map(Rule::includes)
+                        .findFirst()
+                        .orElse(true)) {
+            final String inZip =
+                    name.contains("./") || name.startsWith("/")
+                            ? Utf8Paths.text(Utf8Paths.of(name.replaceFirst("^/+", "")).normalize())
+                                    .replaceFirst("^(\\.\\./)+", "")
+                            : name;
+            files.merge(inZip, file, (first, second) -> first.startsWith(root) ? first : second);
+        }
+    }
+
+    /** Returns the directories above a file, from the top, and then the file. */
+    private static Stream<String> pathsTo(final String name) {
+        return IntStream.rangeClosed(1, name.length())
+                .filter(end -> end == name.length() || name.charAt(end) == '/')
+                .mapToObj(end -> name.substring(0, end));
+    }
+
+    /**
+     * Returns the links into {@code node_modules} that show the same files as a copy would. They
+     * stay links, because a copy of a package that pnpm installed cannot find its dependencies.
+     */
+    private Set<String> linksToPackages() throws IOException {
+        final Set<String> links = new HashSet<>();
+        for (final String name :
+                files.keySet().stream().flatMap(FileSelection::pathsTo).distinct().toList()) {
+            final Path path = root.resolve(Utf8Paths.of(name));
+            if (Files.isSymbolicLink(path)
+                    && Files.exists(path)
+                    && path.getParent().toRealPath().equals(path.getParent())) {
+                final String target = Utf8Paths.text(root.relativize(path.toRealPath()));
+                if (target.contains("node_modules/")
+                        && files.containsKey(name) == files.containsKey(target)
+                        && namesBelow(name).equals(namesBelow(target))) {
+                    links.add(name);
+                }
+            }
+        }
+        return links;
+    }
+
+    private SortedMap<String, Path> below(final String directory) {
+        return files.subMap(directory + '/', directory + (char) ('/' + 1));
+    }
+
+    private List<String> namesBelow(final String directory) {
+        return below(directory).keySet().stream()
+                .map(name -> name.substring(directory.length()))
+                .toList();
     }
 }

@@ -1,10 +1,14 @@
 package io.berth.ops.apps;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.code.FileTrees;
+import io.berth.code.Utf8Paths;
 import io.berth.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -23,16 +27,76 @@ final class NodePackages {
 
     private NodePackages() {}
 
-    /** Returns the paths, relative to the project, of the packages that only development needs. */
-    static Set<String> onlyForDevelopment(final Path project) throws IOException {
-        final Path root = project.toRealPath();
-        final Set<Path> packages = needed(root, List.of("devDependencies"));
-        packages.removeAll(needed(root, AT_RUN_TIME));
+    /**
+     * Returns the relative paths of the packages and commands that only development needs, for
+     * every npm project in a service.
+     */
+    static Set<String> onlyForDevelopment(final Path service) throws IOException {
+        final Path root = service.toRealPath();
+        final boolean hasWorkspaces = manifestOf(root).has("workspaces");
+        final Set<Path> packages = new HashSet<>();
+        final Set<Path> kept = new HashSet<>();
+        final List<Path> unlisted = new ArrayList<>();
+        final FileSearch search =
+                new FileSearch(
+                        root,
+                        List.of("**/" + MODULES),
+                        name -> Files.isReadable(root.resolve(Utf8Paths.of(name))));
+        for (final Path file : search.find("**/" + FILE).values()) {
+            final Path project = file.getParent().toRealPath();
+            final Path top = hasWorkspaces ? root : project;
+            final List<Path> tools = installed(top, project, List.of("devDependencies"));
+            packages.addAll(needed(top, tools));
+            unlisted.addAll(packagesIn(project.resolve(MODULES)));
+            // For npm, a package in both lists is a development dependency.
+            kept.addAll(
+                    needed(
+                            top,
+                            installed(top, project, AT_RUN_TIME).stream()
+                                    .filter(one -> !tools.contains(one))
+                                    .toList()));
+        }
+        // A package that nothing lists is packed, and so is what it needs.
+        unlisted.removeIf(one -> packages.contains(one) || kept.contains(one));
+        kept.addAll(needed(root, unlisted));
+        packages.removeAll(kept);
+        for (final Path one : List.copyOf(packages)) {
+            packages.addAll(commandsOf(one));
+        }
         // A package of a workspace is linked, and its files are also the project's own.
         return packages.stream()
-                .map(path -> root.relativize(path).toString())
-                .filter(path -> path.startsWith(MODULES + '/'))
+                .filter(path -> path.startsWith(root))
+                .map(path -> Utf8Paths.text(root.relativize(path)))
+                .filter(path -> path.contains(MODULES + '/'))
                 .collect(Collectors.toSet());
+    }
+
+    private static List<Path> packagesIn(final Path modules) throws IOException {
+        final List<Path> packages = new ArrayList<>();
+        for (final Path entry : FileTrees.list(modules)) {
+            packages.addAll(
+                    entry.getFileName().toString().startsWith("@")
+                            ? FileTrees.list(entry)
+                            : List.of(entry));
+        }
+        return packages.stream().filter(Files::isDirectory).toList();
+    }
+
+    /** The framework looks next to a package, so it keeps the commands of one with a scope. */
+    private static List<Path> commandsOf(final Path directory) throws IOException {
+        final JsonNode bin = manifestOf(directory).path("bin");
+        final Stream<String> names =
+                bin.isTextual()
+                        ? Stream.of(directory.getFileName().toString())
+                        : bin.propertyStream().map(Map.Entry::getKey);
+        return names.filter(name -> name.matches("\\w[\\w.-]*"))
+                .map(directory.resolveSibling(".bin")::resolve)
+                .toList();
+    }
+
+    private static JsonNode manifestOf(final Path directory) throws IOException {
+        final Path file = directory.resolve(FILE);
+        return Json.objectOf(Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0]);
     }
 
     /** Returns the names in a field of a {@code package.json}. A malformed file has none. */
@@ -41,10 +105,10 @@ final class NodePackages {
         return Json.objectOf(file).path(field).propertyStream().map(Map.Entry::getKey);
     }
 
-    private static Set<Path> needed(final Path root, final List<String> fields) throws IOException {
+    private static Set<Path> needed(final Path root, final List<Path> direct) throws IOException {
         final Set<Path> found = new HashSet<>();
         final Set<Path> read = new HashSet<>(Set.of(root));
-        final Deque<Path> open = new ArrayDeque<>(installed(root, root, fields));
+        final Deque<Path> open = new ArrayDeque<>(direct);
         while (!open.isEmpty()) {
             final Path path = open.pop();
             final Path real = path.toRealPath();
@@ -58,10 +122,10 @@ final class NodePackages {
 
     private static List<Path> installed(
             final Path root, final Path dependent, final List<String> fields) throws IOException {
-        final Path file = dependent.resolve(FILE);
-        final byte[] bytes = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+        final JsonNode manifest = manifestOf(dependent);
         return fields.stream()
-                .flatMap(field -> namesIn(bytes, field))
+                .flatMap(field -> manifest.path(field).propertyStream())
+                .map(Map.Entry::getKey)
                 .filter(name -> name.matches("(@[\\w.-]+/)?\\w[\\w.-]*"))
                 .flatMap(
                         name ->

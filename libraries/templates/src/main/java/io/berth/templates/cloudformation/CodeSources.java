@@ -4,7 +4,6 @@ import io.berth.templates.CodeSpec;
 import io.berth.templates.document.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /** Finds the code of functions and layers, also in the output of {@code sam build} and the CDK. */
@@ -113,6 +112,6 @@ final class CodeSources {
 
     private static CodeSpec local(
             final Property location, final Path path, final String buildStep) {
-        return new CodeSpec.Local(location.position(), path, List.of(), false, buildStep);
+        return new CodeSpec.Local(location.position(), path, null, buildStep);
     }
 }

@@ -2,6 +2,7 @@ package io.berth.templates.serverless;
 
 import io.berth.templates.CodeSpec;
 import io.berth.templates.document.Node;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,12 +18,13 @@ final class Packaging {
                     "npm-debug.log",
                     "yarn-*.log",
                     ".serverless/**",
-                    ".serverless_plugins/**",
-                    ".berth/**");
+                    ".serverless_plugins/**");
 
     private final Service service;
     private final Section shared;
     private final Plugins plugins;
+    private final Path root;
+    private final boolean usesDotenv;
     private final List<String> excluded = new ArrayList<>(NEVER_PACKED);
     private final List<String> layerFiles = new ArrayList<>();
 
@@ -30,12 +32,11 @@ final class Packaging {
         this.service = service;
         this.plugins = plugins;
         shared = service.root().section("package");
+        root = pathOf(Node.text(shared.position(), "."));
         excluded.add(service.root().position().file().getFileName().toString());
         excluded.addAll(plugins.localPaths());
-        excluded.addAll(shared.texts("exclude"));
-        if (usesDotenv) {
-            excluded.add(".env*");
-        }
+        excluded.addAll(patternsOf(shared, "exclude", root));
+        this.usesDotenv = usesDotenv;
     }
 
     /** Returns a layer's code. Functions that are packed afterwards leave its directory out. */
@@ -43,7 +44,7 @@ final class Packaging {
         final Section own = layer.section("package");
         final Node path = layer.needed("path");
         if (path.isScalar()) {
-            layerFiles.add(path.text().replaceFirst("/$", "") + "/**");
+            layerFiles.add(path.text() + "/**");
         }
         if (!own.get("artifact").isAbsent()) {
             return artifact(own.get("artifact"));
@@ -91,7 +92,7 @@ final class Packaging {
                             "the code is "
                                     + built
                                     + ": run 'serverless package' again after each change");
-            return new CodeSpec.Local(here.position(), built, List.of(), false, "");
+            return new CodeSpec.Local(here.position(), built, null, "");
         }
         return directory(here, hasOwnPatterns ? own : null, layerFiles, buildStep);
     }
@@ -110,8 +111,7 @@ final class Packaging {
         if (path.text("").matches("(?s)(?:s3|https?)://.*")) {
             throw path.error("Berth cannot download an artifact: give the path of a local copy");
         }
-        return new CodeSpec.Local(
-                written.position(), pathOf(Nodes.or(path, ".")), List.of(), false, "");
+        return new CodeSpec.Local(written.position(), pathOf(Nodes.or(path, ".")), null, "");
     }
 
     /** The last match decides, so the order is the framework's: exclusions, then inclusions. */
@@ -122,21 +122,51 @@ final class Packaging {
             final String buildStep) {
         final List<String> exclusions = new ArrayList<>(excluded);
         exclusions.addAll(alsoExcluded);
+        if (usesDotenv) {
+            exclusions.add(".env*");
+        }
+        final Path directory = pathOf(path);
         if (own != null) {
-            exclusions.addAll(own.texts("exclude"));
+            exclusions.addAll(patternsOf(own, "exclude", directory));
         }
         final List<String> patterns = new ArrayList<>();
-        exclusions.forEach(one -> patterns.add(one.startsWith("!") ? one.substring(1) : '!' + one));
         for (final Section section : own == null ? List.of(shared) : List.of(shared, own)) {
-            patterns.addAll(section.texts("include"));
-            patterns.addAll(section.texts("patterns"));
+            patterns.addAll(patternsOf(section, "include", directory));
+            patterns.addAll(patternsOf(section, "patterns", directory));
         }
-        return new CodeSpec.Local(
-                path.position(),
-                pathOf(path),
-                patterns.stream().map(one -> one.replaceFirst("^(!?)\\./", "$1")).toList(),
-                shared.needed("excludeDevDependencies").bool(true),
-                buildStep);
+        // The framework drops a repeated pattern, although it could change the result.
+        final CodeSpec.Rules rules =
+                new CodeSpec.Rules(
+                        exclusions.stream().distinct().toList(),
+                        patterns.stream().distinct().toList(),
+                        shared.needed("excludeDevDependencies").bool(true) ? root : null);
+        return new CodeSpec.Local(path.position(), directory, rules, buildStep);
+    }
+
+    /**
+     * Returns a list of patterns, and reports those that name a file or directory but do not select
+     * it.
+     */
+    private List<String> patternsOf(final Section section, final String key, final Path directory) {
+        final List<String> patterns = section.texts(key);
+        for (final String pattern : patterns) {
+            final String sign = pattern.startsWith("!") ? "!" : "";
+            final String name = pattern.replaceFirst("^!?/*", "").replaceFirst("/(\\*\\*)?$", "");
+            final File named = new File(directory.toFile(), name);
+            final String remedy = sign + name + (named.isDirectory() ? "/**" : "");
+            final boolean skipsDirectory = !key.equals("exclude") && pattern.equals('!' + name);
+            if (!name.isEmpty()
+                    && named.exists()
+                    && !pattern.startsWith(remedy)
+                    && !skipsDirectory) {
+                service.findings()
+                        .note(
+                                section.get(key),
+                                "the pattern '" + pattern + "'",
+                                "as in the framework, it matches no file: write '" + remedy + "'");
+            }
+        }
+        return patterns;
     }
 
     private Path pathOf(final Node written) {

@@ -48,12 +48,7 @@ final class Plugins {
             reportBuilder(build, "build", "Berth does not run esbuild");
         }
         final boolean isMap = root.needed("plugins").isMap();
-        localPaths =
-                isMap
-                        ? root.section("plugins").texts("localPath").stream()
-                                .map(path -> path + "/**")
-                                .toList()
-                        : List.of();
+        localPaths = isMap ? root.section("plugins").texts("localPath") : List.of();
         for (final Node item :
                 Nodes.oneOrMany(
                         isMap

@@ -3,6 +3,7 @@ package io.berth.templates.serverless;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -191,15 +192,15 @@ class ServerlessReaderTest {
                   b: {handler: a.b, runtime: python3.12, package: {patterns: [ignored]}}
                   c: {handler: a.b, package: {artifact: build/c.zip}}
                 """);
-        final String shared = "!serverless.yml, !**, keep, !.env*, ";
+        final String shared = "serverless.yml, ./**, !keep, ";
         assertEquals(
                 List.of(
                         "|"
                                 + shared
-                                + "!tools/**, !x, lib/**, !lib/test/**, a.js|serverless-esbuild",
-                        "|" + shared + "!tools/**, lib/**, !lib/test/**|",
+                                + "./tools//**, .env*, x[lib/**, !lib/test/**, ./a.js]|serverless-esbuild",
+                        "|" + shared + "./tools//**, .env*[lib/**, !lib/test/**]|",
                         "build/c.zip||",
-                        "tools|" + shared + "lib/**, !lib/test/**, bin/*|"),
+                        "tools|" + shared + ".env*[lib/**, !lib/test/**, bin/*]|"),
                 Stream.concat(
                                 application.functions().stream().map(FunctionSpec::code),
                                 Stream.of(application.layers().get(0).code()))
@@ -208,16 +209,42 @@ class ServerlessReaderTest {
                                 code ->
                                         directory.relativize(code.path())
                                                 + "|"
-                                                + String.join(", ", code.patterns())
-                                                        .replaceFirst(
-                                                                "^!\\.git/.*!\\.berth/\\*\\*, ", "")
+                                                + textOf(code.rules())
                                                 + "|"
                                                 + code.buildStep())
                         .toList());
-        assertFalse(
-                ((CodeSpec.Local) application.functions().get(0).code()).excludesDevDependencies());
+        assertNull(((CodeSpec.Local) application.functions().get(0).code()).rules().npmRoot());
         assertEquals(
                 List.of("10 functions.b.package.patterns"), Project.omissions(application, false));
+    }
+
+    private static String textOf(final CodeSpec.Rules rules) {
+        return rules == null
+                ? ""
+                : String.join(", ", rules.excludes())
+                                .replaceFirst("^\\.git/.*_plugins/\\*\\*, ", "")
+                        + rules.patterns();
+    }
+
+    @Test
+    void shouldReportPatternsThatNameADirectoryInVain() {
+        project.write("docs/a.md", "");
+        final Application application =
+                project.read(
+                        "",
+                        """
+                        package:
+                          exclude: [docs, docs/a.md]
+                          patterns: ['!docs', '!docs/', '!/docs/**', docs/**, docs]
+                        functions: {f: {handler: a.b}}
+                        """);
+        assertEquals(
+                List.of(
+                        "4 the pattern 'docs'",
+                        "5 the pattern '!docs/'",
+                        "5 the pattern '!/docs/**'",
+                        "5 the pattern 'docs'"),
+                Project.omissions(application, false));
     }
 
     @Test
