@@ -125,6 +125,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         spans = settings.tracing().isOn() ? startSpanSender() : null;
         invoker = new RecursionGuard(toCluster(nodes), control.recursion(), notes);
         server = new HttpServer(routes(nodes, notes), gate, settings.limits(), log);
+        server.trust(settings.proxies());
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
         if (certificate != null) {
             server.requireTls(host -> certificateOf(host).context());

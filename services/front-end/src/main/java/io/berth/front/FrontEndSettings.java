@@ -11,6 +11,7 @@ import io.berth.front.access.AccessKeys;
 import io.berth.front.host.HostAssignments;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.HttpLimits;
+import io.berth.front.http.TrustedProxies;
 import io.berth.front.trace.TraceSettings;
 import io.berth.metrics.HttpAddress;
 import io.berth.routes.HostNames;
@@ -57,7 +58,8 @@ public record FrontEndSettings(
         Hosts hosts,
         Path tlsDirectory,
         WarmUpSettings warmUp,
-        boolean pipelining) {
+        boolean pipelining,
+        TrustedProxies proxies) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
@@ -69,6 +71,7 @@ public record FrontEndSettings(
     public static final String DOMAIN = "berth.front.domain";
     public static final String API_HOSTS = "berth.front.api.hosts";
     public static final String HOSTS = "berth.front.hosts";
+    public static final String TRUSTED_PROXIES = "berth.front.trusted.proxies";
     public static final String ACCESS_LOG = "berth.front.access.log";
     public static final int DEFAULT_PORT = 9_000;
 
@@ -141,7 +144,8 @@ public record FrontEndSettings(
                         tlsDirectory,
                         WarmUpSettings.read(properties, Duration.ofSeconds(15)),
                         properties.choice(InvokeClientContext.PIPELINING, Switch.class, Switch.ON)
-                                == Switch.ON);
+                                == Switch.ON,
+                        proxies(properties));
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
         if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {
@@ -151,6 +155,18 @@ public record FrontEndSettings(
                     "a loopback address, because " + ACCESS_KEYS + " is not set");
         }
         return settings;
+    }
+
+    private static TrustedProxies proxies(final ProcessProperties properties) {
+        final String text = properties.text(TRUSTED_PROXIES, "");
+        try {
+            return TrustedProxies.parse(text);
+        } catch (final IllegalArgumentException ex) {
+            throw ProcessProperties.bad(
+                    TRUSTED_PROXIES,
+                    text,
+                    "IP addresses or ranges such as 10.0.0.0/24, separated by commas");
+        }
     }
 
     private static Hosts hosts(final ProcessProperties properties) {

@@ -60,6 +60,7 @@ public final class AccessLog implements AutoCloseable {
     private record Entry(
             long timeMs,
             String source,
+            boolean hasTls,
             Caller caller,
             String urlTenant,
             String host,
@@ -96,6 +97,7 @@ public final class AccessLog implements AutoCloseable {
                 new Entry(
                         System.currentTimeMillis(),
                         request.sourceIp(),
+                        request.callerHasTls(),
                         request.knownCaller(),
                         request.route().isInvocation() && request.route().isOpen()
                                 ? request.chargedTenant()
@@ -187,6 +189,7 @@ public final class AccessLog implements AutoCloseable {
         return Json.object()
                 .put("time", Instant.ofEpochMilli(entry.timeMs).toString())
                 .put("source", entry.source)
+                .put("scheme", entry.hasTls ? "https" : "http")
                 .put("tenant", tenant.isEmpty() ? null : tenant)
                 .put(
                         "accessKey",

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.HttpRequestDecoder;
  * client half-closes, the epoll transport reads all pending data, which must not fill the heap.
  */
 final class BoundedDecoder extends HttpRequestDecoder {
-    private static final int MAX_LINE = 8 << 10;
+    private static final int MAX_LINE = 16 << 10;
     private static final int MAX_HEADERS = 16 << 10;
 
     /** The bytes tolerated after reading is paused, since a few reads may still be in flight. */

@@ -92,6 +92,11 @@ public final class HttpServer implements AutoCloseable {
         dispatcher.requireTls();
     }
 
+    /** Believes what these proxies state about callers. Call this before {@link #listen}. */
+    public void trust(final TrustedProxies proxies) {
+        dispatcher.trust(proxies);
+    }
+
     /** Logs every response. Call this before {@link #listen}. */
     public void logTo(final AccessLog accessLog) {
         dispatcher.logTo(accessLog);

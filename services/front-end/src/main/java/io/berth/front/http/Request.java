@@ -41,7 +41,12 @@ public final class Request {
     private final InetSocketAddress peer;
     private final boolean hasTls;
     private final Authenticator gate;
-    private final String id;
+    private final boolean hasTrustedProxies;
+
+    /** Null unless the peer is a trusted proxy. */
+    private final TrustedProxies.Forwarded forwarded;
+
+    private String id;
     private Endpoint route;
     private PathSegments segments;
     private byte[] body = NOTHING;
@@ -55,13 +60,17 @@ public final class Request {
             final HttpRequest head,
             final InetSocketAddress peer,
             final boolean hasTls,
-            final Authenticator gate) {
+            final Authenticator gate,
+            final TrustedProxies proxies) {
         this.hasTls = hasTls;
         this.head = head;
         this.peer = peer;
         this.gate = gate;
-        final String ofSdk = header(SDK_INVOCATION_ID);
-        id = ofSdk != null && ID.matcher(ofSdk).matches() ? ofSdk : Invocation.newId().toString();
+        hasTrustedProxies = !proxies.isEmpty();
+        forwarded =
+                hasTrustedProxies
+                        ? proxies.callerBehind(peer.getAddress(), hasTls, head.headers())
+                        : null;
         uri = URIS.build(head.uri().startsWith("/") ? head.uri() : withoutAuthority(head));
     }
 
@@ -77,11 +86,19 @@ public final class Request {
 
     void routeBy(final Routes routes) {
         segments = new PathSegments(rawPath());
-        route = routes.find(this, segments);
+        routeTo(routes.find(this, segments));
     }
 
     void routeToApi(final Routes routes) {
-        route = routes.findInApi(this, segments);
+        routeTo(routes.findInApi(this, segments));
+    }
+
+    private void routeTo(final Endpoint endpoint) {
+        route = endpoint;
+        // Applications take the ID for unique, so the caller of a site or URL must not choose it.
+        final String ofSdk =
+                endpoint.isOpen() && endpoint.isInvocation() ? null : header(SDK_INVOCATION_ID);
+        id = ofSdk != null && ID.matcher(ofSdk).matches() ? ofSdk : Invocation.newId().toString();
     }
 
     /** Returns the {@code x-amzn-RequestId}, which stays the same across an SDK's retries. */
@@ -176,9 +193,18 @@ public final class Request {
         }
     }
 
-    /** Returns the IP address of the connection's remote end. */
+    /** Returns the caller's IP address: the peer's, or the one that a trusted proxy states. */
     public String sourceIp() {
-        return peer.getAddress().getHostAddress();
+        return (forwarded == null ? peer.getAddress() : forwarded.address()).getHostAddress();
+    }
+
+    /** Returns the X-Forwarded-For for a function, whose last entry is {@link #sourceIp}. */
+    public String forwardedFor() {
+        final String claimed =
+                forwarded == null
+                        ? String.join(",", headers().getAll(TrustedProxies.FOR))
+                        : forwarded.claimed();
+        return claimed.isEmpty() ? sourceIp() : claimed + ", " + sourceIp();
     }
 
     /** Returns the front end's URL as the client sees it, such as {@code http://localhost:9000}. */
@@ -188,11 +214,19 @@ public final class Request {
 
     /** Returns whether the client uses TLS, to this front end or to a proxy before it. */
     public boolean isSecure() {
-        return hasTls || "https".equals(header("X-Forwarded-Proto"));
+        // Links must work behind a proxy that is not listed, and a false claim harms only its
+        // sender.
+        return callerHasTls() || !hasTrustedProxies && "https".equals(header(TrustedProxies.PROTO));
+    }
+
+    /** Like {@link #isSecure}, but believes only a trusted proxy. */
+    boolean callerHasTls() {
+        return forwarded == null ? hasTls : forwarded.hasTls();
     }
 
     public boolean isFromLoopback() {
-        return peer.getAddress().isLoopbackAddress();
+        return peer.getAddress().isLoopbackAddress()
+                && (forwarded == null || forwarded.address().isLoopbackAddress());
     }
 
     /**

@@ -23,6 +23,7 @@ final class RequestRouter {
             new Throttle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
     private boolean requiresTls;
     private AccessLog accessLog;
+    private TrustedProxies proxies = TrustedProxies.NONE;
 
     RequestRouter(final Routes routes, final Authenticator gate, final Consumer<String> log) {
         this.routes = routes;
@@ -32,6 +33,10 @@ final class RequestRouter {
 
     void requireTls() {
         requiresTls = true;
+    }
+
+    void trust(final TrustedProxies trusted) {
+        proxies = trusted;
     }
 
     void logTo(final AccessLog target) {
@@ -45,7 +50,7 @@ final class RequestRouter {
     }
 
     Request route(final HttpRequest head, final InetSocketAddress peer, final boolean hasTls) {
-        final Request request = new Request(head, peer, hasTls, gate);
+        final Request request = new Request(head, peer, hasTls, gate, proxies);
         request.routeBy(routes);
         return request;
     }

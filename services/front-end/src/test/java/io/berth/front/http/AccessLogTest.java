@@ -43,7 +43,10 @@ class AccessLogTest {
                         routes,
                         new LoopbackAuthenticator(),
                         Served.ROOMY,
-                        server -> server.logTo(accessLog));
+                        server -> {
+                            server.logTo(accessLog);
+                            server.trust(TrustedProxies.parse("127.0.0.1"));
+                        });
     }
 
     @AfterEach
@@ -103,7 +106,8 @@ class AccessLogTest {
                         new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/"),
                         new InetSocketAddress("127.0.0.1", 1),
                         false,
-                        new LoopbackAuthenticator());
+                        new LoopbackAuthenticator(),
+                        TrustedProxies.NONE);
         request.routeBy(new Routes());
         for (int i = 0; i < AccessLog.MAX_WAITING + 5; i++) {
             accessLog.add(request, Response.empty(200), 0);
@@ -122,5 +126,13 @@ class AccessLogTest {
         served.ask("GET /kept", "");
         accessLog.flush();
         assertEquals(List.of("/kept"), fields(Files.readString(file), "path"));
+    }
+
+    @Test
+    void shouldLogTheCallerBehindATrustedProxy() throws IOException {
+        served.ask("GET /url/a", "", "X-Forwarded-For: 192.0.2.7", "X-Forwarded-Proto: https");
+        accessLog.flush();
+        assertEquals(
+                List.of("192.0.2.7", "https"), fields(Files.readString(file), "source", "scheme"));
     }
 }

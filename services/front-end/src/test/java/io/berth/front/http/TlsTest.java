@@ -312,7 +312,8 @@ class TlsTest {
                 Hosts.LOCAL,
                 Files.createDirectories(live.resolve("hosts")),
                 WarmUpSettings.OFF,
-                true);
+                true,
+                TrustedProxies.NONE);
     }
 
     private static void awaitMetrics(
