@@ -32,6 +32,8 @@ final class Spellings {
                     replacing(";[^/]*", ""),
                     // URL parsers drop these, and "$" in a pattern ignores a final line feed.
                     replacing("[\t\r\n]", ""),
+                    // Node's URL parser trims white space, in which it includes U+00A0 and U+FEFF.
+                    replacing("(?<!%1$s)%1$s++\\z".formatted("[\\x00-\\x20\\xA0\\x{FEFF}]"), ""),
                     // URL parsers take this for a scheme and a host.
                     replacing("^(?:[A-Za-z][\\w+.-]*+:)?//[^/]*/?", "/"));
 

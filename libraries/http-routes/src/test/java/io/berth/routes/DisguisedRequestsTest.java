@@ -181,7 +181,7 @@ class DisguisedRequestsTest {
                 sent.append(pick(random, List.of("%", "%25"))).append(Integer.toHexString(c));
             }
         }
-        return sent.toString();
+        return sent + (random.nextInt(8) == 0 ? pick(random, List.of("\u00a0", "%20", "\1")) : "");
     }
 
     private static String randomPath(final Random random) {
