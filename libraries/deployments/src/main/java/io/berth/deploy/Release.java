@@ -83,7 +83,8 @@ public record Release(
                                                 site.hosts(),
                                                 site.stage(),
                                                 site.routes(),
-                                                site.api()))
+                                                site.api(),
+                                                site.region()))
                         .toList(),
                 application.schedules(),
                 application.mappings(),

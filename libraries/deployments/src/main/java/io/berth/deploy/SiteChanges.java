@@ -1,12 +1,17 @@
 package io.berth.deploy;
 
 import io.berth.catalog.SiteCatalog;
+import io.berth.routes.ApiKind;
+import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Overlaps;
+import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
 import io.berth.templates.FunctionSpec;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -87,18 +92,65 @@ final class SiteChanges {
             plan.create(Plan.Phase.SITES, resourceOf(site), "", this::switchAll);
             return;
         }
-        plan.update(
-                Plan.Phase.SITES,
-                resourceOf(site),
+        plan.update(Plan.Phase.SITES, resourceOf(site), differences(now, site), this::switchAll);
+    }
+
+    static Differences differences(final Site now, final Site wanted) {
+        final Differences differences =
                 new Differences()
-                        .value("API", now.api(), site.api())
-                        .keys("route", routesOf(now), routesOf(site))
+                        .value("API", now.api(), wanted.api())
+                        .value("region", now.region(), wanted.region())
+                        .keys("route", routesOf(now), routesOf(wanted))
                         .value(
                                 "hosts",
                                 String.join(" ", now.hosts()),
-                                String.join(" ", site.hosts()))
-                        .name("stage", now.stage(), site.stage()),
-                this::switchAll);
+                                String.join(" ", wanted.hosts()))
+                        .name("stage", now.stage(), wanted.stage());
+        final List<String> before = rulesOf(now);
+        final List<String> after = rulesOf(wanted);
+        if (now.contract() != wanted.contract()) {
+            before.forEach(
+                    rule ->
+                            differences.name(
+                                    rule.formatted("no longer"), true, after.contains(rule)));
+            after.forEach(
+                    rule -> differences.name(rule.formatted("now"), before.contains(rule), true));
+        }
+        return differences;
+    }
+
+    /**
+     * Lists what the site's contract means for its routes, with a place for "now" or "no longer".
+     */
+    private static List<String> rulesOf(final Site site) {
+        final List<String> rules = new ArrayList<>();
+        final boolean hasCors = site.routes().stream().anyMatch(route -> route.cors() != null);
+        if (site.contract() == ApiKind.REST) {
+            rules.add("response headers that differ only in case are %s all sent");
+            if (hasCors) {
+                rules.add("functions %s need to return their own CORS headers");
+            }
+        } else if (site.contract() == ApiKind.HTTP) {
+            if (site.routes().stream().anyMatch(route -> route.format() == PayloadFormat.V2)) {
+                rules.add("events in format 2.0 %s omit headers.cookie");
+                if (!site.stagePath().isEmpty()) {
+                    rules.add("rawPath %s starts with " + site.stagePath());
+                }
+            }
+            if (site.routes().stream().anyMatch(SiteChanges::usesFormat1)) {
+                rules.add("format 1.0 %s has the fields and statuses of an HTTP API");
+            }
+            if (hasCors) {
+                rules.add("the CORS headers of functions are %s all replaced");
+            }
+        }
+        return rules;
+    }
+
+    private static boolean usesFormat1(final HttpRoute route) {
+        return route.format() == PayloadFormat.V1
+                || route.authorizer() instanceof final Authorizer.Lambda lambda
+                        && lambda.style() == Authorizer.Style.REQUEST_V1;
     }
 
     private static Map<String, HttpRoute> routesOf(final Site site) {

@@ -21,6 +21,7 @@ public final class RouteTree {
 
     private final ApiKind api;
     private final boolean isPublic;
+    private final boolean hasStagePath;
     private Leaf fallback;
 
     /**
@@ -73,6 +74,7 @@ public final class RouteTree {
 
     public RouteTree(final Site site) {
         api = site.api();
+        hasStagePath = !site.stagePath().isEmpty();
         isPublic = site.routes().stream().allMatch(HttpRoute::isPublic);
         for (final HttpRoute route : site.routes()) {
             if (route.path().equals(HttpRoute.DEFAULT)) {
@@ -120,6 +122,10 @@ public final class RouteTree {
         final String upperCase = method.toUpperCase(Locale.ROOT);
         final List<Leaf> own = candidates(method, path);
         for (final RequestPath reading : path.readings()) {
+            // Behind the stage, /../prod/admin would resolve to the function's path for /admin.
+            if (hasStagePath && reading.hasDotSegments()) {
+                return true;
+            }
             // An authorizer may distinguish paths and methods, so these can mislead it too.
             final boolean isDisguised = reading.hasDotSegments() || !upperCase.equals(method);
             final List<Leaf> others = candidates(upperCase, reading);

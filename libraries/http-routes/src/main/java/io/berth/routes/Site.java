@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  * @param application the application whose template defines the site, or empty.
  * @param hosts custom host names, which are served only if an operator assigns them to the tenant.
  * @param api the kind of API whose rules match the routes.
+ * @param region the region of the site's template, or empty if {@code berth routes} or release 0.3
+ *     created the site.
  */
 public record Site(
         String name,
@@ -23,14 +25,18 @@ public record Site(
         List<String> hosts,
         Stage stage,
         List<HttpRoute> routes,
-        ApiKind api) {
+        ApiKind api,
+        String region) {
     public static final int MAX_ROUTES = 2_000;
     public static final int MAX_HOSTS = 20;
+
+    /** What a region may consist of, since it becomes part of ARNs and headers. */
+    public static final Pattern REGION = Pattern.compile("[\\w-]{1,64}");
 
     /**
      * What API Gateway sets for a whole API.
      *
-     * @param name the stage in events. It is never part of the path.
+     * @param name the stage in events. It is never part of a URL.
      * @param binaryTypes the media types, possibly with {@code *}, whose request bodies are in
      *     base64 in format 1.0. Bodies that are not UTF-8 always are.
      */
@@ -58,6 +64,10 @@ public record Site(
     public Site {
         HostNames.checkLabel(name);
         Objects.requireNonNull(api, "api");
+        if (!region.isEmpty() && !REGION.matcher(region).matches()) {
+            throw new IllegalArgumentException(
+                    "'" + region + "' is not a region such as eu-west-1");
+        }
         hosts = hosts.stream().map(HostNames::custom).distinct().sorted().toList();
         if (routes.size() > MAX_ROUTES || hosts.size() > MAX_HOSTS) {
             throw new IllegalArgumentException(
@@ -91,7 +101,7 @@ public record Site(
             final List<String> hosts,
             final Stage stage,
             final List<HttpRoute> routes) {
-        this(name, application, hosts, stage, routes, ApiKind.inferredFrom(stage, routes));
+        this(name, application, hosts, stage, routes, ApiKind.inferredFrom(stage, routes), "");
     }
 
     /** Returns a site without routes that belongs to no application. */
@@ -100,14 +110,35 @@ public record Site(
     }
 
     public Site withRoutes(final List<HttpRoute> others) {
-        return new Site(name, application, hosts, stage, others, api);
+        return new Site(name, application, hosts, stage, others, api, region);
     }
 
     public Site withHosts(final List<String> others) {
-        return new Site(name, application, others, stage, routes, api);
+        return new Site(name, application, others, stage, routes, api, region);
     }
 
     public Site withApi(final ApiKind other) {
-        return new Site(name, application, hosts, stage, routes, other);
+        return new Site(name, application, hosts, stage, routes, other, region);
+    }
+
+    public Site withRegion(final String other) {
+        return new Site(name, application, hosts, stage, routes, api, other);
+    }
+
+    /**
+     * Returns the kind of API whose events, responses and CORS the site has. Without a region it is
+     * unknown, and each route's format decides, as the functions of such a site expect.
+     */
+    public ApiKind contract() {
+        return region.isEmpty() ? ApiKind.UNKNOWN : api;
+    }
+
+    /**
+     * Returns what an HTTP API puts before the path in events, such as {@code /prod}, or nothing.
+     */
+    public String stagePath() {
+        return contract() == ApiKind.HTTP && !stage.name().equals(Stage.DEFAULT.name())
+                ? '/' + stage.name()
+                : "";
     }
 }

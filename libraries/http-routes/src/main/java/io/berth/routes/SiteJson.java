@@ -12,6 +12,7 @@ import java.util.Map;
 /** The stored form of a site. Routes refer to authorizers and CORS settings by their index. */
 public final class SiteJson {
     private static final String API = "api";
+    private static final String REGION = "region";
     private static final String TYPE = "type";
     private static final String FUNCTION = "function";
     private static final String AUTHORIZER = "authorizer";
@@ -27,6 +28,9 @@ public final class SiteJson {
                         .put("application", site.application())
                         .put(API, site.api().toString())
                         .put("stage", site.stage().name());
+        if (!site.region().isEmpty()) {
+            json.put(REGION, site.region());
+        }
         putTexts(json, "hosts", site.hosts());
         putTexts(json, "binaryTypes", site.stage().binaryTypes());
         site.stage().variables().forEach(json.putObject("variables")::put);
@@ -112,8 +116,11 @@ public final class SiteJson {
                                 variables,
                                 texts(json.path("binaryTypes"))),
                         routes);
-        // Release 0.3 ignores this field, and omits it when it stores a site.
-        return json.has(API) ? site.withApi(ApiKind.named(json.path(API).asText())) : site;
+        // Release 0.3 ignores these fields, and omits them when it stores a site.
+        return json.has(API)
+                ? site.withApi(ApiKind.named(json.path(API).asText()))
+                        .withRegion(json.path(REGION).asText())
+                : site;
     }
 
     private static <T> T at(final List<T> values, final JsonNode index) {

@@ -55,6 +55,7 @@ class StoredSitesTest {
     void shouldStoreTheSameBytesExceptForOneAddedField() throws IOException {
         for (final String stored : Files.readAllLines(FILES.resolve("sites.jsonl"))) {
             final Site site = SiteJson.parse(ReleaseFile.JSON.readTree(stored));
+            assertEquals(ApiKind.UNKNOWN, site.contract());
             assertEquals(stored, SiteJson.of(site.withApi(ApiKind.HTTP)).without("api").toString());
         }
     }

@@ -189,7 +189,7 @@ final class Api {
     }
 
     /** Returns the site, or null after leaving out an API without a route that can be deployed. */
-    Site toSite(final String application) {
+    Site toSite(final String application, final String region) {
         final List<HttpRoute> routes = new ArrayList<>();
         final List<HttpRoute> leftOut = new ArrayList<>();
         for (final Draft draft : drafts.values()) {
@@ -223,7 +223,15 @@ final class Api {
                                 () -> new Site.Stage(stage(), variables, List.copyOf(binaryTypes)));
         return resource.entry()
                 .checked(
-                        () -> new Site(label, application, List.copyOf(hosts), stage, routes, api));
+                        () ->
+                                new Site(
+                                        label,
+                                        application,
+                                        List.copyOf(hosts),
+                                        stage,
+                                        routes,
+                                        api,
+                                        region));
     }
 
     private HttpRoute toRoute(final Draft draft, final HttpRoute written) {

@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.aws.Arn;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HostNames;
 import io.berth.routes.PayloadFormat;
@@ -167,7 +168,7 @@ final class Apis {
                 });
         final List<Site> sites = new ArrayList<>();
         for (final Api api : apis.values()) {
-            final Site site = api.toSite(stack.name());
+            final Site site = api.toSite(stack.name(), regionOf(api));
             if (site != null) {
                 sites.add(site);
             } else if (api.awaitsDefinition()) {
@@ -182,6 +183,19 @@ final class Apis {
             }
         }
         return sites;
+    }
+
+    private String regionOf(final Api api) {
+        if (Site.REGION.matcher(stack.region()).matches()) {
+            return stack.region();
+        }
+        api.resource()
+                .entry()
+                .note(
+                        "its ARNs have the region %s, because '%s' is not a region: pass --region"
+                                .formatted(Arn.DEFAULT_REGION, stack.region()),
+                        false);
+        return Arn.DEFAULT_REGION;
     }
 
     private void readApi(final Api api) {

@@ -236,4 +236,18 @@ class ServerlessRoutesTest {
     void shouldNameTheLineOfABadEvent(final String event, final String cause) {
         assertEquals("serverless.yml:8: " + cause, project.refusal("", events(event)));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stage: dev,us-east-1",
+        "region: eu-west-1,eu-west-1",
+        "region: a-placeholder-that-is-far-too-long-to-be-the-name-of-any-region-of-aws,us-east-1"
+    })
+    void shouldGiveSitesTheRegionOfTheService(final String provider, final String region) {
+        assertEquals(
+                List.of(region, region),
+                project.read(provider, events("http: GET /", "httpApi: GET /")).sites().stream()
+                        .map(Site::region)
+                        .toList());
+    }
 }

@@ -38,11 +38,13 @@ final class Authorizers {
     private static final int MAX_CACHED_BYTES = 4 << 20;
 
     private final HttpCalls calls;
+    private final LongSupplier clock;
     private final Cache<Key, Verdict> verdicts;
     private final Map<String, com.google.re2j.Pattern> patterns = new ConcurrentHashMap<>();
 
     /** {@code identity} is a digest, because the values are secrets and may be long. */
-    private record Key(String tenant, String site, Authorizer.Lambda authorizer, String identity) {
+    private record Key(
+            String tenant, String stageArn, Authorizer.Lambda authorizer, String identity) {
         Duration lifetime(final Verdict any) {
             return Duration.ofSeconds(authorizer.cacheS());
         }
@@ -55,7 +57,7 @@ final class Authorizers {
             Authorizer.Lambda authorizer,
             EventContext context,
             RouteArns arns) {
-        boolean isRest() {
+        boolean isFormat1() {
             return authorizer.style() == Authorizer.Style.TOKEN
                     || authorizer.style() == Authorizer.Style.REQUEST_V1;
         }
@@ -65,7 +67,7 @@ final class Authorizers {
             try {
                 return (ObjectNode)
                         Json.tree(
-                                isRest()
+                                isFormat1()
                                         ? EventV1.of(request, context, false)
                                         : EventV2.of(request, context, false),
                                 StreamReadConstraints.defaults());
@@ -88,7 +90,8 @@ final class Authorizers {
         private String contextValue(final String name) {
             return switch (name) {
                 case "httpMethod" -> request.method();
-                case "path" -> context.path();
+                case "path" -> context.pathWithStage();
+                case "routeKey" -> context.routeKey();
                 case "identity.sourceIp" -> request.sourceIp();
                 case "identity.userAgent" -> request.headers().get(HttpHeaderNames.USER_AGENT, "");
                 default -> event().at("/requestContext/" + name.replace('.', '/')).asText("");
@@ -98,6 +101,7 @@ final class Authorizers {
 
     Authorizers(final HttpCalls calls, final LongSupplier clock) {
         this.calls = calls;
+        this.clock = clock;
         verdicts =
                 Caffeine.newBuilder()
                         .executor(Runnable::run)
@@ -117,13 +121,13 @@ final class Authorizers {
         final List<List<String>> values =
                 authorizer.sources().stream().map(question::valuesOf).toList();
         final List<String> identity = values.stream().map(all -> String.join(",", all)).toList();
-        checkIdentity(authorizer, identity);
+        checkIdentity(question, identity);
         final Key key =
                 authorizer.cacheS() == 0 || identity.isEmpty()
                         ? null
                         : new Key(
                                 question.site.tenant(),
-                                question.site.site().name(),
+                                question.site.stageArn(),
                                 authorizer,
                                 Sha256.of(Json.bytes(values)));
         final Verdict cached = key == null ? null : verdicts.getIfPresent(key);
@@ -140,10 +144,13 @@ final class Authorizers {
                 });
     }
 
-    private void checkIdentity(final Authorizer.Lambda authorizer, final List<String> identity) {
+    private void checkIdentity(final Question question, final List<String> identity) {
+        final Authorizer.Lambda authorizer = question.authorizer;
         // Without a cache, a REST API leaves missing values to a request authorizer.
         final boolean isOptional =
-                authorizer.style() == Authorizer.Style.REQUEST_V1 && authorizer.cacheS() == 0;
+                !question.context.isHttpApi()
+                        && authorizer.style() == Authorizer.Style.REQUEST_V1
+                        && authorizer.cacheS() == 0;
         if (!isOptional && identity.contains("")) {
             throw GatewayErrors.unauthorized();
         }
@@ -167,6 +174,7 @@ final class Authorizers {
                         question.site.function(question.authorizer.function()),
                         Json.bytes(eventOf(question, identity)),
                         null);
+        final long startNs = clock.getAsLong();
         return calls.invoke(call)
                 .thenApply(
                         result -> {
@@ -176,7 +184,8 @@ final class Authorizers {
                             if (key != null && !question.arns.hasWildcard()) {
                                 verdicts.put(key, verdict);
                             }
-                            return verdict;
+                            return verdict.withLatency(
+                                    Duration.ofNanos(clock.getAsLong() - startNs).toMillis());
                         });
     }
 
@@ -188,9 +197,13 @@ final class Authorizers {
                     .put("methodArn", question.arns.primary());
         }
         final ObjectNode event = question.event().put("type", "REQUEST");
-        if (!question.isRest()) {
+        if (!question.isFormat1()) {
             identity.forEach(event.putArray("identitySource")::add);
             return event.put("routeArn", question.arns.primary());
+        }
+        if (question.context.isHttpApi()) {
+            final String joined = String.join(",", identity);
+            event.put("identitySource", joined).put("authorizationToken", joined);
         }
         // Unlike a route's function, a REST API's authorizer gets empty objects instead of null.
         event.propertyStream()

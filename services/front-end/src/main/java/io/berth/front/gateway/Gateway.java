@@ -11,7 +11,6 @@ import io.berth.front.url.HttpCalls;
 import io.berth.front.url.Integration;
 import io.berth.front.url.UrlRoutes;
 import io.berth.routes.Authorizer;
-import io.berth.routes.Cors;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.RequestPath;
@@ -31,9 +30,9 @@ public final class Gateway {
 
     /** Returns the tenant whose shares a request uses, or throws a 404 if no route matches. */
     public static String tenantToCharge(final Request head, final ServedSite site) {
-        final String preflight = CorsHeaders.preflightMethod(head);
+
         final RequestPath path = new RequestPath(head.rawPath());
-        if (preflight != null && corsOf(site, preflight, path) != null) {
+        if (site.cors().preflight(head, path) != null) {
             return site.tenant();
         }
         final Authorizer authorizer = match(head, site, path).route().authorizer();
@@ -52,43 +51,20 @@ public final class Gateway {
         return match;
     }
 
-    /** Returns the settings that answer a preflight request, or null if a function answers it. */
-    private static Cors corsOf(final ServedSite site, final String method, final RequestPath path) {
-        final RouteTree.Match own = site.routes().find("OPTIONS", path);
-        final RouteTree.Match match =
-                own != null && own.route().method().equals("OPTIONS")
-                        ? own
-                        : site.routes().find(method, path);
-        return match == null ? null : match.route().cors();
-    }
-
     public CompletableFuture<Response> serve(final Request request, final ServedSite site) {
-        final String preflight = CorsHeaders.preflightMethod(request);
+
         final RequestPath path = new RequestPath(request.rawPath());
-        final Cors cors = preflight == null ? null : corsOf(site, preflight, path);
-        if (cors != null) {
-            return CompletableFuture.completedFuture(
-                    CorsHeaders.add(cors, request, Response.empty(204)));
+        final Response preflight = site.cors().preflight(request, path);
+        if (preflight != null) {
+            return CompletableFuture.completedFuture(preflight);
         }
         final RouteTree.Match match = match(request, site, path);
-        final HttpRoute route = match.route();
-        final CompletableFuture<Response> answer =
-                HttpCalls.orRefusal(
-                        () -> authorize(request, site, path, match), GatewayErrors::responseTo);
-        return route.cors() == null
-                ? answer
-                : answer.thenApply(response -> withCors(route, request, response));
-    }
-
-    /** A REST API leaves these headers to the function, whereas an HTTP API replaces them. */
-    private static Response withCors(
-            final HttpRoute route, final Request request, final Response response) {
-        if (route.format() == PayloadFormat.V1
-                && response.headers().contains(CorsHeaders.ALLOW_ORIGIN)) {
-            return response;
-        }
-        response.headers().remove(CorsHeaders.ALLOW_ORIGIN);
-        return CorsHeaders.add(route.cors(), request, response);
+        // Berth has no gateway responses, with which a REST API lets pages read its refusals.
+        return HttpCalls.orRefusal(
+                () -> authorize(request, site, path, match),
+                refusal ->
+                        CorsHeaders.add(
+                                match.route().cors(), request, GatewayErrors.responseTo(refusal)));
     }
 
     private CompletableFuture<Response> authorize(
@@ -115,10 +91,12 @@ public final class Gateway {
                         route.path(),
                         match.parameters(),
                         site.site().stage(),
+                        site.site().contract(),
+                        site.site().stagePath(),
                         signer,
                         null);
         if (route.authorizer() instanceof final Authorizer.Lambda lambda) {
-            final RouteArns arns = RouteArns.of(site.site(), request.method(), path, match);
+            final RouteArns arns = RouteArns.of(site.stageArn(), request.method(), path, match);
             return authorizers
                     .check(new Authorizers.Question(request, site, lambda, context, arns))
                     .thenCompose(grant -> call(request, site, route, context.with(grant)));
@@ -134,15 +112,18 @@ public final class Gateway {
             final ServedSite site,
             final HttpRoute route,
             final EventContext context) {
-        final boolean isRest = route.format() == PayloadFormat.V1;
-        return calls.answer(
-                request,
-                site.function(route.function()),
-                isRest ? Integration.REST_API : Integration.HTTP_API,
-                route.isStreamed(),
-                () ->
-                        isRest
-                                ? EventV1.of(request, context, true)
-                                : EventV2.of(request, context, true));
+        final CompletableFuture<Response> answer =
+                calls.answer(
+                        request,
+                        site.function(route.function()),
+                        Integration.of(context.contract(), route.format()),
+                        route.isStreamed(),
+                        () ->
+                                route.format() == PayloadFormat.V1
+                                        ? EventV1.of(request, context, true)
+                                        : EventV2.of(request, context, true));
+        return route.cors() == null
+                ? answer
+                : answer.thenApply(response -> site.cors().applyToResult(route, request, response));
     }
 }

@@ -1,9 +1,7 @@
 package io.berth.front.gateway;
 
-import io.berth.aws.Arn;
 import io.berth.routes.RequestPath;
 import io.berth.routes.RouteTree;
-import io.berth.routes.Site;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,15 +23,11 @@ record RouteArns(String primary, List<String> toAllow, Set<String> toDeny) {
     private static final int MAX_TOTAL_LENGTH = 16 * MAX_LENGTH;
 
     static RouteArns of(
-            final Site site,
+            final String stage,
             final String method,
             final RequestPath path,
             final RouteTree.Match match) {
-        final String stage =
-                Arn.of("execute-api", Arn.DEFAULT_REGION, site.name())
-                        + '/'
-                        + site.stage().name()
-                        + '/';
+
         final String routedMethod =
                 method.equals("HEAD") && !match.route().method().equals("HEAD") ? "GET" : method;
         final Set<String> toDeny = new HashSet<>();

@@ -6,9 +6,22 @@ import io.berth.routes.RouteTree;
 import io.berth.routes.Site;
 
 /** A tenant's site, prepared for serving. */
-public record ServedSite(String tenant, Site site, RouteTree routes) {
+public record ServedSite(String tenant, Site site, RouteTree routes, SiteCors cors) {
     public ServedSite(final String tenant, final Site site) {
         this(tenant, site, new RouteTree(site));
+    }
+
+    private ServedSite(final String tenant, final Site site, final RouteTree routes) {
+        this(tenant, site, routes, new SiteCors(site, routes));
+    }
+
+    private String region() {
+        return site.region().isEmpty() ? Arn.DEFAULT_REGION : site.region();
+    }
+
+    /** Returns the start of every ARN in the site's policies, up to the slash before the method. */
+    String stageArn() {
+        return Arn.of("execute-api", region(), site.name()) + '/' + site.stage().name() + '/';
     }
 
     /** Returns the tenant's function for {@code NAME} or {@code NAME:QUALIFIER}. */
@@ -16,7 +29,7 @@ public record ServedSite(String tenant, Site site, RouteTree routes) {
         final int colon = name.indexOf(':');
         return new FunctionName(
                 tenant,
-                Arn.DEFAULT_REGION,
+                region(),
                 colon < 0 ? name : name.substring(0, colon),
                 colon < 0 ? null : name.substring(colon + 1));
     }

@@ -36,7 +36,7 @@ record Verdict(JsonNode policy, EventContext.Grant grant, int bytes) {
                 json.path("context") instanceof final ObjectNode given ? given : Json.object();
         return new Verdict(
                 policy,
-                new EventContext.Grant(json.path("principalId").asText(""), context),
+                new EventContext.Grant(json.path("principalId").asText(""), context, 0),
                 result.length);
     }
 
@@ -56,5 +56,12 @@ record Verdict(JsonNode policy, EventContext.Grant grant, int bytes) {
 
     boolean allows(final RouteArns arns) {
         return policy.isBoolean() ? policy.asBoolean() : Policy.allows(policy, arns);
+    }
+
+    Verdict withLatency(final long latencyMs) {
+        return new Verdict(
+                policy,
+                new EventContext.Grant(grant.principalId(), grant.context(), latencyMs),
+                bytes);
     }
 }

@@ -12,6 +12,14 @@ public final class CorsHeaders {
 
     private static final String PREFIX = "Access-Control-";
     private static final String METHOD = PREFIX + "Request-Method";
+    private static final List<String> RESPONSE_HEADERS =
+            List.of(
+                    ALLOW_ORIGIN,
+                    PREFIX + "Allow-Credentials",
+                    PREFIX + "Allow-Methods",
+                    PREFIX + "Allow-Headers",
+                    PREFIX + "Expose-Headers",
+                    PREFIX + "Max-Age");
 
     private CorsHeaders() {}
 
@@ -50,12 +58,37 @@ public final class CorsHeaders {
                     cors.headers().contains("*")
                             ? request.headers().get(PREFIX + "Request-Headers", "")
                             : String.join(",", cors.headers()));
-            set(
-                    headers,
-                    "Max-Age",
-                    cors.maxAgeS() == Cors.NO_MAX_AGE ? "" : Integer.toString(cors.maxAgeS()));
+            set(headers, "Max-Age", maxAgeOf(cors));
         }
         return response;
+    }
+
+    /** Returns a REST API's response to OPTIONS, which leaves all checks to the browser. */
+    public static Response fixedResponse(final Cors cors, final Request request) {
+        final Response response = Response.empty(200);
+        final HttpHeaders headers = response.headers().add("Vary", "Origin");
+        final String origin = request.header("Origin");
+        // The header holds one origin, so the frameworks' mock integrations choose among several.
+        if (cors.origins().contains("*")) {
+            headers.set(ALLOW_ORIGIN, "*");
+        } else if (!cors.origins().isEmpty()) {
+            headers.set(
+                    ALLOW_ORIGIN,
+                    origin != null && allows(cors.origins(), origin)
+                            ? origin
+                            : cors.origins().get(0));
+        }
+        set(headers, "Allow-Credentials", cors.allowsCredentials() ? "true" : "");
+        set(headers, "Expose-Headers", String.join(",", cors.exposedHeaders()));
+        set(headers, "Allow-Methods", String.join(",", cors.methods()));
+        set(headers, "Allow-Headers", String.join(",", cors.headers()));
+        set(headers, "Max-Age", maxAgeOf(cors));
+        return response;
+    }
+
+    /** Removes the CORS headers that a function has returned. */
+    public static void removeAll(final Response response) {
+        RESPONSE_HEADERS.forEach(response.headers()::remove);
     }
 
     private static boolean allows(final List<String> allowed, final String value) {
@@ -76,5 +109,9 @@ public final class CorsHeaders {
         if (!value.isEmpty()) {
             headers.set(PREFIX + name, value);
         }
+    }
+
+    private static String maxAgeOf(final Cors cors) {
+        return cors.maxAgeS() == Cors.NO_MAX_AGE ? "" : Integer.toString(cors.maxAgeS());
     }
 }

@@ -2,6 +2,7 @@ package io.berth.front.url;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.http.Caller;
+import io.berth.routes.ApiKind;
 import io.berth.routes.Site;
 import java.util.Map;
 
@@ -12,6 +13,8 @@ import java.util.Map;
  * @param prefix the URL's own path, which is empty at the root of a host.
  * @param resource the route's path pattern.
  * @param parameters the values of the pattern's parameters, percent-encoded.
+ * @param contract see {@link Site#contract}. It is unknown for a function URL.
+ * @param stagePath see {@link Site#stagePath}.
  * @param signer who signed the request, or null if no signature was needed.
  * @param authorizer the context that a Lambda authorizer returned, or null.
  */
@@ -23,11 +26,13 @@ public record EventContext(
         String resource,
         Map<String, String> parameters,
         Site.Stage stage,
+        ApiKind contract,
+        String stagePath,
         Caller signer,
         Grant authorizer) {
 
-    /** What a Lambda authorizer says about the caller. */
-    public record Grant(String principalId, ObjectNode context) {}
+    /** What a Lambda authorizer says about the caller. The latency of a cached result is 0. */
+    public record Grant(String principalId, ObjectNode context, long latencyMs) {}
 
     /** Returns the path with one leading slash. Callers often append one to a URL's last slash. */
     public static String pathOf(final String rest) {
@@ -36,6 +41,24 @@ public record EventContext(
 
     public EventContext with(final Grant grant) {
         return new EventContext(
-                apiId, path, prefix, routeKey, resource, parameters, stage, signer, grant);
+                apiId,
+                path,
+                prefix,
+                routeKey,
+                resource,
+                parameters,
+                stage,
+                contract,
+                stagePath,
+                signer,
+                grant);
+    }
+
+    public boolean isHttpApi() {
+        return contract == ApiKind.HTTP;
+    }
+
+    public String pathWithStage() {
+        return stagePath.isEmpty() ? path : stagePath + path;
     }
 }

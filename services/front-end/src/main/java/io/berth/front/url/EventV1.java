@@ -2,13 +2,14 @@ package io.berth.front.url;
 
 import io.berth.aws.Arn;
 import io.berth.front.http.Request;
+import io.berth.routes.ApiKind;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Converts an HTTP request to an event in payload format 1.0, as a REST API does. */
+/** Converts an HTTP request to an event in payload format 1.0. */
 public final class EventV1 extends EventWriter {
     private static final List<String> UNKNOWN_IDENTITY =
             List.of(
@@ -30,6 +31,9 @@ public final class EventV1 extends EventWriter {
 
     @Override
     void writeHead() {
+        if (context.isHttpApi()) {
+            json.put("version", "1.0");
+        }
         json.put("resource", context.resource());
         json.put("path", context.path());
         json.put("httpMethod", request.method());
@@ -70,20 +74,25 @@ public final class EventV1 extends EventWriter {
         json.open("requestContext");
         json.put("accountId", Arn.ACCOUNT);
         json.put("apiId", context.apiId());
-        json.put("deploymentId", context.apiId());
+        if (!context.isHttpApi()) {
+            json.put("deploymentId", context.apiId());
+        }
         json.put("domainName", host());
         json.put("domainPrefix", context.apiId());
         json.put("extendedRequestId", request.id());
         json.put("httpMethod", request.method());
-        // As with a custom domain, the stage is not part of the path.
-        json.put("path", context.path());
+        // As with a custom domain, the stage of a REST API is not part of the path.
+        json.put("path", context.pathWithStage());
         json.put("protocol", "HTTP/1.1");
         json.put("requestId", request.id());
         json.put("requestTime", time());
         json.put("requestTimeEpoch", nowMs);
         json.put(
                 "resourceId",
-                Integer.toUnsignedString(context.resource().hashCode(), Character.MAX_RADIX));
+                context.isHttpApi()
+                        ? context.routeKey()
+                        : Integer.toUnsignedString(
+                                context.resource().hashCode(), Character.MAX_RADIX));
         json.put("resourcePath", context.resource());
         json.put("stage", context.stage().name());
         writeIdentity();
@@ -99,6 +108,9 @@ public final class EventV1 extends EventWriter {
         json.put("accessKey", key);
         json.put("accountId", key == null ? null : Arn.ACCOUNT);
         json.put("caller", key);
+        if (context.isHttpApi()) {
+            json.putJson("cognitoAmr", "null");
+        }
         for (final String field : UNKNOWN_IDENTITY) {
             json.putJson(field, "null");
         }
@@ -121,7 +133,13 @@ public final class EventV1 extends EventWriter {
                                                 ? value.toString()
                                                 : value.asText("")));
         values.put("principalId", grant.principalId());
-        json.put("authorizer", values, Function.identity());
+        json.open("authorizer");
+        if (context.contract() == ApiKind.REST) {
+            values.remove("integrationLatency");
+            json.put("integrationLatency", grant.latencyMs());
+        }
+        values.forEach(json::put);
+        json.close();
     }
 
     @Override

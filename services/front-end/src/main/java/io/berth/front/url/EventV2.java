@@ -17,25 +17,33 @@ public final class EventV2 extends EventWriter {
     private static final Pattern TEXT =
             Pattern.compile("(?i)(text/[^;]*|application/(json|xml|javascript)) *(;.*)?");
 
-    private EventV2(final Request request, final EventContext context) {
+    private final boolean keepsCookieHeader;
+
+    private EventV2(
+            final Request request, final EventContext context, final boolean keepsCookieHeader) {
         super(request, context);
+        this.keepsCookieHeader = keepsCookieHeader;
     }
 
     /** Returns the event as JSON. Authorizers get it without the body. */
     public static byte[] of(
             final Request request, final EventContext context, final boolean withBody) {
-        return new EventV2(request, context).write(withBody);
+        // The header Cookie may be an authorizer's identity source.
+        return new EventV2(request, context, !withBody || !context.isHttpApi()).write(withBody);
     }
 
     @Override
     void writeHead() {
         json.put("version", "2.0");
         json.put("routeKey", context.routeKey());
-        json.put("rawPath", context.path());
+        json.put("rawPath", context.pathWithStage());
         json.put("rawQueryString", request.rawQuery());
         final Map<String, Header> headers = headers();
         if (headers.containsKey("cookie")) {
             writeCookies(headers.get("cookie").values());
+            if (!keepsCookieHeader) {
+                headers.remove("cookie");
+            }
         }
         json.put(
                 "headers",
@@ -84,7 +92,7 @@ public final class EventV2 extends EventWriter {
         json.put("timeEpoch", nowMs);
         json.open("http");
         json.put("method", request.method());
-        json.put("path", RequestPath.decoded(context.path()));
+        json.put("path", RequestPath.decoded(context.pathWithStage()));
         json.put("protocol", "HTTP/1.1");
         json.put("sourceIp", request.sourceIp());
         json.put("userAgent", request.header(HttpHeaderNames.USER_AGENT));

@@ -82,18 +82,27 @@ abstract class EventWriter {
                     .values
                     .add(header.getValue());
         }
+        // Frameworks read no body without a length. An HTTP API also states a length of 0.
+        if (headers.containsKey("transfer-encoding")
+                || context.isHttpApi() && !headers.containsKey("content-length")) {
+            put(
+                    headers,
+                    "content-length",
+                    "Content-Length",
+                    Integer.toString(request.body().length));
+        }
         FOR_THIS_HOP.forEach(headers::remove);
+        // Routers build a URL from the host and the path, so a second Host could replace the path.
+        final Header host = headers.get("host");
+        if (host != null && host.values.size() > 1) {
+            put(headers, "host", host.name, host());
+        }
         if (context.signer() != null) {
             headers.remove("authorization");
         }
-        final Header before = headers.get("x-forwarded-for");
-        final String proxies = before == null ? "" : String.join(",", before.values);
+
         final boolean isSecure = request.isSecure();
-        put(
-                headers,
-                "x-forwarded-for",
-                "X-Forwarded-For",
-                proxies.isEmpty() ? request.sourceIp() : proxies + ", " + request.sourceIp());
+        put(headers, "x-forwarded-for", "X-Forwarded-For", request.forwardedFor());
         put(headers, "x-forwarded-proto", "X-Forwarded-Proto", isSecure ? "https" : "http");
         put(headers, "x-forwarded-port", "X-Forwarded-Port", port(isSecure));
         if (!context.prefix().isEmpty()) {

@@ -2,13 +2,7 @@ package io.berth.front.url;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.berth.errors.Errors;
 import io.berth.front.http.Chunks;
 import io.berth.front.http.Response;
@@ -16,7 +10,6 @@ import io.berth.json.Json;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,17 +38,6 @@ public final class UrlAnswer {
     private static final int LONGEST_PRELUDE = 16 << 10;
     private static final int MAX_HEADER_BYTES = 64 << 10;
 
-    /** Limits a JSON tree's memory. A result with more tokens is passed through unparsed. */
-    private static final StreamReadConstraints LIMITS =
-            StreamReadConstraints.builder().maxTokenCount(100_000).build();
-
-    private static final ObjectReader READER =
-            Json.MAPPER
-                    .reader(
-                            DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-                            DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
-
     private UrlAnswer() {}
 
     /** Builds the response from a buffered result. */
@@ -76,12 +58,12 @@ public final class UrlAnswer {
                                 BYTES,
                                 Arrays.copyOfRange(result, end + ZEROES, result.length)));
             }
-            final JsonNode json = parse(result, result.length);
-            final boolean isRest = integration == Integration.REST_API;
+            final JsonNode json = ResultJson.read(result, integration.isFormat1());
+            final boolean isFormat1 = integration.isFormat1();
             check(
-                    !isRest || REST_FIELDS.stream().anyMatch(json::has),
+                    !isFormat1 || REST_FIELDS.stream().anyMatch(json::has),
                     "format 1.0 needs an object with statusCode, headers and body");
-            if (isRest || json.has(STATUS)) {
+            if (isFormat1 || json.has(STATUS)) {
                 final byte[] body = bytesOf(json.path("body"));
                 return withHeaders(
                         integration,
@@ -215,27 +197,11 @@ public final class UrlAnswer {
     }
 
     private static JsonNode prelude(final byte[] bytes, final int end) {
-        final JsonNode head = parse(bytes, Math.max(0, end));
+        final JsonNode head = ResultJson.tree(Arrays.copyOf(bytes, Math.max(0, end)));
         check(
                 head.isObject(),
                 "the stream must start with a JSON object and 8 zero bytes, in at most 16 KiB");
         return head;
-    }
-
-    private static JsonNode parse(final byte[] bytes, final int length) {
-        try {
-            // A short result cannot reach the limits, and a factory costs more than parsing it.
-            if (length > LONGEST_PRELUDE) {
-                return READER.with(Json.factory(LIMITS)).readTree(bytes, 0, length);
-            }
-            try (JsonParser parser =
-                    Json.parser(length == bytes.length ? bytes : Arrays.copyOf(bytes, length))) {
-                final JsonNode json = READER.readTree(parser);
-                return json == null ? MissingNode.getInstance() : json;
-            }
-        } catch (final IOException ex) {
-            return MissingNode.getInstance();
-        }
     }
 
     private static byte[] bytesOf(final JsonNode value) {
@@ -266,8 +232,17 @@ public final class UrlAnswer {
             // After a 304, a cache would replace the type that it has stored with the default.
             headers.remove("Content-Type");
         }
-        head.path("headers").forEachEntry((name, value) -> addHeader(headers, name, value, true));
-        if (integration == Integration.REST_API) {
+        // Adapters send several cookies through a REST API by varying the case of the name.
+        final boolean keepsAll = integration == Integration.REST_API;
+        head.path("headers")
+                .forEachEntry(
+                        (name, value) ->
+                                addHeader(
+                                        headers,
+                                        name,
+                                        value,
+                                        !keepsAll || name.equalsIgnoreCase("Content-Type")));
+        if (integration.isFormat1()) {
             addMultiValueHeaders(headers, head);
         }
         addHeader(headers, "Set-Cookie", head.path("cookies"), false);

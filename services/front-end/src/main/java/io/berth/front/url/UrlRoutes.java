@@ -6,6 +6,7 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Request;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
+import io.berth.routes.ApiKind;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
 import io.berth.wire.PayloadLimits;
@@ -119,6 +120,8 @@ public final class UrlRoutes {
                         "",
                         Map.of(),
                         Site.Stage.DEFAULT,
+                        ApiKind.UNKNOWN,
+                        "",
                         signer,
                         null);
         return calls.answer(

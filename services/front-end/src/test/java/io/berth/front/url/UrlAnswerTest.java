@@ -108,4 +108,46 @@ class UrlAnswerTest implements Chunks {
         later.completeExceptionally(new IOException());
         assertEquals(502, answer.getNow(null).status());
     }
+
+    private Response whole(final String result) {
+        return UrlAnswer.whole(
+                Integration.FUNCTION_URL,
+                "",
+                result.replace('\'', '"').getBytes(UTF_8),
+                reasons::add);
+    }
+
+    @Test
+    void shouldKeepTheStatusAndCookiesWhateverTheBodyHolds() {
+        for (final String body :
+                List.of("[1]", "[NaN]", "[" + "{\"é\":1.10},".repeat(25_000) + "1]")) {
+            final Response answer =
+                    whole(
+                            "{'body': "
+                                    + body
+                                    + " , 'statusCode': 422, 'cookies': ['s=1'], 'isBase64Encoded':false}");
+            assertEquals(
+                    List.of(422, List.of("s=1"), body),
+                    List.of(
+                            answer.status(),
+                            answer.headers().getAll("Set-Cookie"),
+                            new String(answer.body(), UTF_8)));
+        }
+    }
+
+    @Test
+    void shouldPassOnALargeResultOnlyIfItIsNotAResponse() {
+        final String many = "[" + "1,".repeat(100_000) + "1]";
+        final String plain = "{\"body\":" + many + "}";
+        assertEquals(plain, new String(whole(plain).body(), UTF_8));
+        assertEquals(
+                "a",
+                new String(
+                        whole("{'other':" + many + ",'body':'a','statusCode':200}").body(), UTF_8));
+        assertEquals(502, whole("{'statusCode':200,'cookies':" + many + "}").status());
+        assertEquals(
+                502,
+                whole("{'body':" + "[".repeat(2_000) + "]".repeat(2_000) + ",'statusCode':200}")
+                        .status());
+    }
 }

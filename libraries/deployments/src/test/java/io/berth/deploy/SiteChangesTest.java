@@ -1,0 +1,51 @@
+package io.berth.deploy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.routes.ApiKind;
+import io.berth.routes.Authorizer;
+import io.berth.routes.Cors;
+import io.berth.routes.HttpRoute;
+import io.berth.routes.PayloadFormat;
+import io.berth.routes.Site;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SiteChangesTest {
+    private static Site oldSite(final PayloadFormat format) {
+        final Cors cors = new Cors(List.of("*"), List.of(), List.of(), List.of(), false, 1);
+        return new Site(
+                "web",
+                "shop",
+                List.of(),
+                new Site.Stage("prod", Map.of(), List.of()),
+                List.of(new HttpRoute("GET", "/", "f", format, Authorizer.PUBLIC, cors, false)));
+    }
+
+    @Test
+    void shouldNameWhatChangesWhenAnOldHttpApiIsDeployedAgain() {
+        final Site old = oldSite(PayloadFormat.V2);
+        final Site next = old.withApi(ApiKind.HTTP).withRegion("eu-west-1");
+        assertEquals(
+                List.of(
+                        "API from unknown to http",
+                        "region from none to eu-west-1",
+                        "events in format 2.0 now omit headers.cookie",
+                        "rawPath now starts with /prod",
+                        "the CORS headers of functions are now all replaced"),
+                SiteChanges.differences(old, next).list());
+        assertEquals(List.of(), SiteChanges.differences(next, next).list());
+    }
+
+    @Test
+    void shouldNameWhatARollbackToAnOldRestApiUndoes() {
+        final Site old = oldSite(PayloadFormat.V1).withApi(ApiKind.REST);
+        assertEquals(
+                List.of(
+                        "region from us-east-1 to none",
+                        "response headers that differ only in case are no longer all sent",
+                        "functions no longer need to return their own CORS headers"),
+                SiteChanges.differences(old.withRegion("us-east-1"), old).list());
+    }
+}
