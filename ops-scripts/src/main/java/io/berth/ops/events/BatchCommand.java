@@ -31,19 +31,21 @@ abstract class BatchCommand extends TenantCommand {
     private String function;
 
     private final String participle;
-    private final String conflict;
+
     private final Map<String, String> unchanged = new LinkedHashMap<>();
     private long changed;
 
-    BatchCommand(final String participle, final String conflict) {
+    BatchCommand(final String participle) {
         this.participle = participle;
-        this.conflict = conflict;
     }
 
     /** Returns the state that {@code --function} selects: WAITING or FAILED. */
     abstract EventState state();
 
     abstract List<Outcome> change(String tenant, List<UUID> batch);
+
+    /** Returns why the store has refused to change this event. */
+    abstract String conflict(String tenant, UUID id);
 
     @Override
     final Map<String, ?> ask() {
@@ -103,7 +105,7 @@ abstract class BatchCommand extends TenantCommand {
             final String id = batch.get(i).toString();
             switch (outcomes.get(i)) {
                 case OK, DUPLICATE -> changed++;
-                case CONFLICT -> unchanged.put(id, conflict);
+                case CONFLICT -> unchanged.put(id, conflict(tenant, batch.get(i)));
                 case NOT_FOUND -> unchanged.put(id, "tenant " + tenant + " has no such event");
                 case TENANT_FULL ->
                         unchanged.put(
@@ -117,7 +119,14 @@ abstract class BatchCommand extends TenantCommand {
     @Command(name = "replay", description = "Runs failed events again, with all their retries.")
     static final class Replay extends BatchCommand {
         Replay() {
-            super("replayed", "only a failed event can be replayed");
+            super("replayed");
+        }
+
+        @Override
+        String conflict(final String tenant, final UUID id) {
+            return store().find(tenant, id).filter(event -> event.state() == state()).isPresent()
+                    ? "its Kafka record was too large to keep; read the record from its topic, and cancel this event"
+                    : "only a failed event can be replayed";
         }
 
         @Override
@@ -142,7 +151,12 @@ abstract class BatchCommand extends TenantCommand {
         private boolean failed;
 
         Cancel() {
-            super("cancelled", "only a waiting or failed event can be cancelled");
+            super("cancelled");
+        }
+
+        @Override
+        String conflict(final String tenant, final UUID id) {
+            return "only a waiting or failed event can be cancelled";
         }
 
         @Override

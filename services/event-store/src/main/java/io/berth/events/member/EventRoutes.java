@@ -14,7 +14,9 @@ import io.berth.events.Outcome;
 import io.berth.events.Page;
 import io.berth.events.QueueInfo;
 import io.berth.events.Target;
+import io.berth.events.sources.KafkaPlaceholder;
 import io.berth.events.state.Command;
+import io.berth.events.state.Event;
 import io.berth.events.state.EventView;
 import io.berth.events.wire.Operation;
 import io.berth.node.member.MemberContext;
@@ -26,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 
 /** The routes that accept, show, replay and cancel events. */
 final class EventRoutes {
@@ -45,8 +46,8 @@ final class EventRoutes {
         routes.add(Operation.PAYLOAD, this::payload);
         routes.add(Operation.LIST, this::list);
         routes.add(Operation.QUEUES, this::queues);
-        routes.add(Operation.REPLAY, request -> changeAll(request, Command.Replay::new));
-        routes.add(Operation.CANCEL, request -> changeAll(request, Command.Cancel::new));
+        routes.add(Operation.REPLAY, this::replay);
+        routes.add(Operation.CANCEL, this::cancel);
         routes.add(
                 Operation.STATUS,
                 request -> {
@@ -141,13 +142,28 @@ final class EventRoutes {
         return routes.look(leader -> leader.view.queues(tenant, cursor, leader.nowMs()));
     }
 
-    private List<Outcome> changeAll(
-            final ControlRequest request, final BiFunction<String, UUID, Command> command)
-            throws IOException {
+    private List<Outcome> replay(final ControlRequest request) throws IOException {
+        final String tenant = ownTenant(request);
+        final List<UUID> ids = items(request, UUID[].class);
+        return routes.changeEach(
+                leader -> ids.stream().map(id -> replay(leader, tenant, id)).toList());
+    }
+
+    private static CompletableFuture<Outcome> replay(
+            final Leadership leader, final String tenant, final UUID id) {
+        final Event event = leader.view.find(tenant, id);
+        return event != null
+                        && event.origin().payloadBytes() <= KafkaPlaceholder.MAX_BYTES
+                        && KafkaPlaceholder.matches(leader.view.payload(event))
+                ? CompletableFuture.completedFuture(Outcome.CONFLICT)
+                : leader.append(new Command.Replay(tenant, id));
+    }
+
+    private List<Outcome> cancel(final ControlRequest request) throws IOException {
         final String tenant = ownTenant(request);
         return routes.change(
                 items(request, UUID[].class).stream()
-                        .map(id -> command.apply(tenant, id))
+                        .map(id -> new Command.Cancel(tenant, id))
                         .toList());
     }
 }
