@@ -298,12 +298,13 @@ class KafkaMappingsTest {
             out.send(new ProducerRecord<>("oversized", new byte[150 << 20])).get();
         }
         send("oversized", 0, 1);
-        map("oversized", "TRIM_HORIZON", ",'MaximumRetryAttempts':0");
+        map("oversized", "TRIM_HORIZON", "");
 
         awaitCommitted("oversized", 3);
         assertEquals(List.of("0", "2"), offsets("oversized"));
         assertEquals(
-                List.of("a record exceeds the payload limit"),
+                List.of(
+                        "Only the position of oversized-0@1 is kept: a record exceeds the payload limit"),
                 cluster.store.list(TENANT, "oversized", EventState.FAILED, "", 10).items().stream()
                         .map(EventInfo::error)
                         .toList());

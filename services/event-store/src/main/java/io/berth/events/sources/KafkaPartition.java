@@ -27,9 +27,11 @@ import org.apache.kafka.common.header.Header;
  * its head.
  */
 final class KafkaPartition {
+    static final long NO_OFFSET = -1;
+
     /**
-     * What fits into an entry of the store's log. A larger record is kept without its key, value
-     * and headers.
+     * What fits into an entry of the store's log. A larger record leaves a {@link
+     * KafkaPlaceholder}.
      */
     private static final int MAX_KEPT_BYTES = 1_900_000;
 
@@ -54,13 +56,18 @@ final class KafkaPartition {
     /** Why the record at the head has not been handled, or empty. */
     String problem = "";
 
-    /** The offset to commit, or -1 if it is committed. */
-    long uncommitted = -1;
+    /** The offset to read next, or {@link #NO_OFFSET} for the beginning. */
+    long next;
+
+    long committed = NO_OFFSET;
 
     private final Mapping mapping;
     private final HeldBytes heldBytes;
     private final Deque<Held> held = new ArrayDeque<>();
     private long bytes;
+
+    /** The limit on a batch, which shrinks when one is refused and slowly grows again. */
+    private long batchBytes = Poller.MAX_EVENT_BYTES;
 
     /**
      * A record with its JSON. {@code readMs} is on the poller's clock. The JSON of an oversized
@@ -68,8 +75,13 @@ final class KafkaPartition {
      */
     record Held(long offset, long timestamp, long readMs, byte[] json, boolean isOversized) {}
 
-    KafkaPartition(final TopicPartition id, final Mapping mapping, final HeldBytes heldBytes) {
+    KafkaPartition(
+            final TopicPartition id,
+            final long start,
+            final Mapping mapping,
+            final HeldBytes heldBytes) {
         this.id = id;
+        next = start;
         this.mapping = mapping;
         this.heldBytes = heldBytes;
     }
@@ -89,6 +101,7 @@ final class KafkaPartition {
                         .getBytes(UTF_8);
         held.add(new Held(record.offset(), record.timestamp(), Poller.nowMs(), text, isOversized));
         count(text.length);
+        next = record.offset() + 1;
     }
 
     private ObjectNode jsonOf(final ConsumerRecord<ByteBuffer, ByteBuffer> record) {
@@ -158,7 +171,7 @@ final class KafkaPartition {
         long size = 0;
         for (final Held record : held) {
             size += record.isOversized ? Poller.MAX_RECORD_BYTES : record.json.length + 1;
-            if (batch.size() == most || !batch.isEmpty() && size > Poller.MAX_EVENT_BYTES) {
+            if (batch.size() == most || !batch.isEmpty() && size > batchBytes) {
                 break;
             }
             batch.add(record);
@@ -166,12 +179,26 @@ final class KafkaPartition {
         return batch;
     }
 
+    /** Limits the next batches to half the size of this one. */
+    void halve(final List<Held> batch) {
+        batchBytes = batch.stream().mapToLong(record -> record.json.length + 1).sum() / 2;
+    }
+
+    /** Returns the offset at which another poller would have to continue. */
+    long firstUnhandled() {
+        return held.isEmpty() ? next : held.peek().offset;
+    }
+
+    boolean isCommitted() {
+        return committed == firstUnhandled();
+    }
+
     /** Moves the offset past the first records. */
     void advance(final int count) {
         for (int i = 0; i < count; i++) {
             final Held record = held.remove();
             count(-record.json.length);
-            uncommitted = record.offset + 1;
+            batchBytes = Math.min(Poller.MAX_EVENT_BYTES, batchBytes + record.json.length / 8);
             runs = 0;
             setbacks = 0;
             problem = "";
@@ -231,6 +258,11 @@ final class KafkaPartition {
                 eventOf(List.of(kept)),
                 runs,
                 condition,
-                error);
+                kept.isOversized
+                        ? "Only the position of "
+                                + identifierOf(record)
+                                + " is kept"
+                                + (error.isEmpty() ? "" : ": " + error)
+                        : error);
     }
 }

@@ -7,57 +7,42 @@ import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.state.RunResult;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.CloseOptions;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/**
- * Polls a topic on one thread. It assigns itself all partitions and uses the group only for
- * offsets: Raft has already chosen one consumer, and a rebalance would delay a fail-over by the
- * former leader's session timeout.
- */
+/** Runs the batches of a topic on one thread, and decides what happens to records that fail. */
 class KafkaPoller extends Poller {
-    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(5);
     private static final long PROBE_MS = 5_000;
 
-    /** Kafka forgets an offset some days after its last commit, since the group has no members. */
-    private static final long RENEW_MS = 3_600_000;
+    /** How long a stopped poller retries its last commit, while its successor waits. */
+    private static final long LAST_COMMIT_MS = 30_000;
 
     private static final long BUSY_POLL_MS = 10;
     private static final long IDLE_POLL_MS = 500;
-
-    /** In the order of their turns. */
-    private final Map<TopicPartition, KafkaPartition> partitions = new LinkedHashMap<>();
 
     /** What is left to do on this thread for each call that has ended. */
     private final BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
 
     private final KafkaPollBudget budget = new KafkaPollBudget();
-    private Consumer<ByteBuffer, ByteBuffer> consumer;
+    private final KafkaReader reader = new KafkaReader(this);
     private int running;
-    private long renewAtMs;
+
+    /** The connections that have failed in a row. */
+    private int failedConnections;
 
     KafkaPoller(final Mapping mapping, final Broker broker, final Pollers.Shared shared) {
         super(mapping, broker, shared);
@@ -67,6 +52,9 @@ class KafkaPoller extends Poller {
     String explain(final RuntimeException failure) {
         if (failure instanceof AuthenticationException) {
             return "It refuses the login.";
+        }
+        if (failure instanceof CommitFailedException) {
+            return "Other consumers use the group " + mapping.source().group() + ". Stop them.";
         }
         return failure instanceof TimeoutException
                 ? "It cannot be reached, or does not respond in time."
@@ -99,7 +87,7 @@ class KafkaPoller extends Poller {
                         ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                         false,
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                        "earliest",
+                        "none",
                         ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                         false));
         if (memory.wasExceeded()) {
@@ -118,113 +106,73 @@ class KafkaPoller extends Poller {
 
     @Override
     void poll() {
-        consumer = connect();
-        renewAtMs = nowMs();
         try {
-            for (long probeAtMs = nowMs(); !isStopped(); ) {
-                if (nowMs() >= probeAtMs) {
-                    probe();
-                    probeAtMs = nowMs() + PROBE_MS;
-                }
-                read();
-                takeResults(0);
-                if (settle(this::commit)) {
-                    startBatches();
+            while (!isStopped()) {
+                try {
+                    pollConnection();
+                } catch (final RuntimeException failure) {
+                    pause(disconnect(failure));
                 }
             }
-            drain();
-            commit();
+        } catch (final Error failure) {
+            // This frees the client's memory for the last commit.
+            reader.disconnect();
+            throw failure;
         } finally {
-            drain();
-            partitions.values().forEach(KafkaPartition::clear);
-            partitions.clear();
-            consumer.close(CloseOptions.timeout(Duration.ZERO));
-        }
-    }
-
-    /** Finds new partitions, and notices a broker that is down, about which a poll says nothing. */
-    private void probe() {
-        final String topic = mapping.source().topic();
-        final Set<TopicPartition> all =
-                consumer.partitionsFor(topic, RESPONSE_LIMIT).stream()
-                        .map(info -> new TopicPartition(topic, info.partition()))
-                        .collect(Collectors.toSet());
-        if (all.isEmpty()) {
-            throw new UnknownTopicOrPartitionException("The topic " + topic + " does not exist.");
-        }
-        if (!all.equals(partitions.keySet())) {
-            if (!all.containsAll(partitions.keySet())) {
-                throw new KafkaException("The topic " + topic + " was created again.");
-            }
-            final boolean isFirst = partitions.isEmpty();
-            all.forEach(
-                    id ->
-                            partitions.computeIfAbsent(
-                                    id, added -> new KafkaPartition(id, mapping, heldBytes)));
-            consumer.assign(all);
-            if (isFirst) {
-                startGroup(all);
+            try (reader) {
+                finishBatches();
             }
         }
-        try {
-            consumer.endOffsets(all, RESPONSE_LIMIT);
-            onBrokerResponse();
-        } catch (final TimeoutException late) {
-            // Only some partitions may lack a leader, so the others are still read.
-            onBrokerFailure(late);
+    }
+
+    private void pollConnection() {
+        reader.connect();
+        for (long probeAtMs = nowMs() + PROBE_MS; !isStopped(); ) {
+            if (nowMs() >= probeAtMs) {
+                reader.probe().ifPresentOrElse(this::onBrokerFailure, this::onRecovery);
+                probeAtMs = nowMs() + PROBE_MS;
+            }
+            // The end of a call cannot interrupt a poll, so a busy thread waits for that instead.
+            final boolean isIdle = reader.partitions().stream().allMatch(KafkaPartition::isEmpty);
+            budget.renew();
+            final boolean hasRead = reader.read(isIdle ? IDLE_POLL_MS : 0);
+            if (hasRead && failedConnections > 0) {
+                onRecovery();
+            }
+            takeResults(isIdle || hasRead ? 0 : BUSY_POLL_MS);
+            if (settle(reader::commit)) {
+                startBatches();
+            }
         }
     }
 
-    /**
-     * Commits the starting position of a new group, so that no later poller skips what has arrived
-     * since. Any other partition without an offset starts at its beginning.
-     */
-    private void startGroup(final Set<TopicPartition> all) {
-        final long startMs = mapping.source().startMs();
-        if (startMs == Mapping.Source.OLDEST
-                || consumer.committed(all, RESPONSE_LIMIT).values().stream()
-                        .anyMatch(Objects::nonNull)) {
-            return;
-        }
-        final Map<TopicPartition, Long> offsets =
-                new HashMap<>(consumer.endOffsets(all, RESPONSE_LIMIT));
-        // LATEST means since the mapping was enabled, which may be a while ago if the broker was
-        // down.
-        final long fromMs = startMs == Mapping.Source.LATEST ? mapping.modifiedAtMs() : startMs;
-        final Map<TopicPartition, OffsetAndTimestamp> found =
-                consumer.offsetsForTimes(
-                        all.stream().collect(Collectors.toMap(id -> id, id -> fromMs)),
-                        RESPONSE_LIMIT);
-        for (final TopicPartition id : all) {
-            final long offset = found.get(id) == null ? offsets.get(id) : found.get(id).offset();
-            consumer.seek(id, offset);
-            partitions.get(id).uncommitted = offset;
-        }
-        commit();
+    private void onRecovery() {
+        failedConnections = 0;
+        onBrokerResponse();
     }
 
-    private void read() {
-        final Map<Boolean, List<TopicPartition>> isPaused =
-                partitions.values().stream()
-                        .collect(
-                                Collectors.partitioningBy(
-                                        partition -> partition.hasEnough() || !heldBytes.hasRoom(),
-                                        Collectors.mapping(
-                                                partition -> partition.id, Collectors.toList())));
-        consumer.pause(isPaused.get(true));
-        consumer.resume(isPaused.get(false));
-        final boolean isIdle = partitions.values().stream().allMatch(KafkaPartition::isEmpty);
-        budget.renew();
-        // The end of a call cannot interrupt a poll, so the thread waits for that instead.
-        final ConsumerRecords<ByteBuffer, ByteBuffer> records =
-                memory.read(() -> consumer.poll(Duration.ofMillis(isIdle ? IDLE_POLL_MS : 0)));
-        records.forEach(
-                record ->
-                        partitions
-                                .get(new TopicPartition(record.topic(), record.partition()))
-                                .add(record));
-        if (!isIdle && records.isEmpty()) {
-            takeResults(BUSY_POLL_MS);
+    /** Returns the pause before the next connection. */
+    private long disconnect(final RuntimeException failure) {
+        onBrokerFailure(failure);
+        reader.disconnect();
+        return Math.min(PROBE_MS, backoffMs(++failedConnections));
+    }
+
+    /** Commits the running batches, so that the next poller does not repeat them. */
+    private void finishBatches() {
+        reader.partitions().forEach(this::awaitBatch);
+        final long deadlineMs = nowMs() + LAST_COMMIT_MS;
+        while (!reader.isCommitted() && nowMs() < deadlineMs) {
+            try {
+                reader.connect();
+                reader.commit();
+            } catch (final RuntimeException failure) {
+                if (isAbandoned()) {
+                    // A later commit could move back the offsets of the next leader.
+                    return;
+                }
+                takeResults(disconnect(failure));
+            }
         }
     }
 
@@ -240,55 +188,33 @@ class KafkaPoller extends Poller {
         }
     }
 
-    private void drain() {
-        while (running > 0) {
+    void awaitBatch(final KafkaPartition partition) {
+        while (partition.running > 0) {
             takeResults(IDLE_POLL_MS);
         }
-    }
-
-    private void commit() {
-        final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        final boolean renews = nowMs() >= renewAtMs;
-        if (renews) {
-            offsets.putAll(consumer.committed(Set.copyOf(partitions.keySet()), RESPONSE_LIMIT));
-            offsets.values().removeIf(Objects::isNull);
-        }
-        partitions.values().stream()
-                .filter(partition -> partition.uncommitted >= 0)
-                .forEach(
-                        partition ->
-                                offsets.put(
-                                        partition.id,
-                                        new OffsetAndMetadata(partition.uncommitted)));
-        if (!offsets.isEmpty()) {
-            consumer.commitSync(offsets, RESPONSE_LIMIT);
-            partitions.values().forEach(partition -> partition.uncommitted = -1);
-        }
-        renewAtMs = renews ? nowMs() + RENEW_MS : renewAtMs;
     }
 
     private void startBatches() {
         final long nowMs = nowMs();
         for (final KafkaPartition partition :
-                partitions.values().stream().filter(one -> one.isDue(nowMs)).toList()) {
+                reader.partitions().stream().filter(one -> one.isDue(nowMs)).toList()) {
             if (running < allowedBatches() && !isStopped()) {
-                partitions.put(partition.id, partitions.remove(partition.id));
+                reader.endTurn(partition);
                 start(partition, partition.nextBatch());
             }
         }
     }
 
-    private void start(final KafkaPartition partition, final List<KafkaPartition.Held> batch) {
+    private void start(final KafkaPartition partition, final List<KafkaPartition.Held> due) {
         final int maxAgeS = mapping.batching().maxAgeS();
         final long oldestMs = System.currentTimeMillis() - TimeUnit.SECONDS.toMillis(maxAgeS);
-        final List<KafkaPartition.Held> tooOld =
-                batch.stream()
-                        .takeWhile(
-                                record ->
-                                        maxAgeS != Mapping.UNLIMITED
-                                                && record.timestamp() < oldestMs)
-                        .toList();
+        final Predicate<KafkaPartition.Held> isTooOld =
+                record -> maxAgeS != Mapping.UNLIMITED && record.timestamp() < oldestMs;
+        final List<KafkaPartition.Held> tooOld = due.stream().takeWhile(isTooOld).toList();
         if (tooOld.isEmpty()) {
+            // Producers set the timestamps, so an old record may follow a new one.
+            final List<KafkaPartition.Held> batch =
+                    due.stream().takeWhile(isTooOld.negate()).toList();
             await(
                     partition,
                     batch,
@@ -323,6 +249,10 @@ class KafkaPoller extends Poller {
             final KafkaPartition partition,
             final List<KafkaPartition.Held> batch,
             final RunResult result) {
+        if (result.kind() == RunResult.Kind.TOO_LARGE) {
+            onTooLarge(partition, batch, result);
+            return;
+        }
         final BitSet failures =
                 BatchResponse.failures(
                         result,
@@ -330,7 +260,7 @@ class KafkaPoller extends Poller {
                         batch.stream().map(partition::identifierOf).toList(),
                         KafkaPartition::identify);
         final int done = failures.isEmpty() ? batch.size() : failures.nextSetBit(0);
-        final boolean counts = result.kind().isRun() || result.kind() == RunResult.Kind.TOO_LARGE;
+        final boolean counts = result.kind().isRun();
         partition.advance(done);
         partition.unfinished = batch.size() - done;
         report(
@@ -354,6 +284,22 @@ class KafkaPoller extends Poller {
         }
     }
 
+    /**
+     * No retry makes a record fit. A batch is refused if the cluster has a lower payload limit than
+     * Lambda.
+     */
+    private void onTooLarge(
+            final KafkaPartition partition,
+            final List<KafkaPartition.Held> batch,
+            final RunResult result) {
+        if (batch.size() > 1) {
+            partition.halve(batch);
+        } else {
+            report(partition, 0, 1, problemOf(result));
+            giveUp(partition, batch, "PayloadTooLarge", new String(result.brief().body(), UTF_8));
+        }
+    }
+
     /** A partition that is stuck stays in the mapping's state while the others succeed. */
     private void report(
             final KafkaPartition partition,
@@ -364,7 +310,7 @@ class KafkaPoller extends Poller {
         onResult(
                 succeeded,
                 unsuccessful,
-                partitions.values().stream()
+                reader.partitions().stream()
                         .map(one -> one.problem)
                         .filter(text -> !text.isEmpty())
                         .findFirst()

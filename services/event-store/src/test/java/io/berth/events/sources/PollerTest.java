@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
@@ -129,6 +130,22 @@ class PollerTest implements BatchTarget {
                 "commit 3");
     }
 
+    @Test
+    void shouldSplitABatchAboveThePayloadLimitAndGiveUpOnlyARecordThatCannotFit()
+            throws InterruptedException {
+        results.addAll(Collections.nCopies(2, RunResult.of(RunResult.Kind.TOO_LARGE, "too large")));
+        pollTopic(Mapping.UNLIMITED);
+        expect(
+                "run [0, 1, 2]",
+                "run [0]",
+                "keep [0]",
+                "commit 1",
+                "run [1]",
+                "commit 2",
+                "run [2]",
+                "commit 3");
+    }
+
     private static RunResult failing(final String item) {
         return RunResult.of(
                 RunResult.Kind.SUCCESS,
@@ -175,10 +192,14 @@ class PollerTest implements BatchTarget {
                     public void commitSync(
                             final Map<TopicPartition, OffsetAndMetadata> offsets,
                             final Duration limit) {
-                        seen.add("commit " + offsets.get(PARTITION).offset());
+                        if (offsets.get(PARTITION).offset() > 0) {
+                            seen.add("commit " + offsets.get(PARTITION).offset());
+                        }
                     }
                 };
-        topic.updatePartitions("orders", List.of(new PartitionInfo("orders", 0, null, null, null)));
+        topic.updatePartitions(
+                "orders",
+                List.of(new PartitionInfo("orders", 0, new Node(1, "127.0.0.1", 9), null, null)));
         topic.updateBeginningOffsets(Map.of(PARTITION, 0L));
         topic.updateEndOffsets(Map.of(PARTITION, 3L));
         topic.schedulePollTask(

@@ -1,0 +1,286 @@
+package io.berth.events.sources;
+
+import io.berth.events.Mapping;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/**
+ * Fills a poller's partitions and commits their offsets. The partitions outlive a connection, so a
+ * failed request neither repeats a batch nor resets its retries.
+ *
+ * <p>It assigns itself all partitions and uses the group only for offsets: Raft has already chosen
+ * one consumer, and a rebalance would delay a fail-over by the former leader's session timeout.
+ */
+final class KafkaReader implements AutoCloseable {
+    /** Short, so that a mapping soon shows a broker that is down. */
+    private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Applies once a request has timed out, so that a slow broker still works. */
+    private static final Duration LATER_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Kafka forgets an offset some days after its last commit, since the group has no members. */
+    private static final long RENEW_MS = 3_600_000;
+
+    private final KafkaPoller poller;
+    private final Mapping mapping;
+    private final Map<TopicPartition, KafkaPartition> partitions = new LinkedHashMap<>();
+
+    /** The partitions that had unread records at the last probe, if nothing has arrived since. */
+    private final Set<TopicPartition> awaited = new HashSet<>();
+
+    private Consumer<ByteBuffer, ByteBuffer> consumer;
+    private Duration timeout = FIRST_TIMEOUT;
+    private long renewAtMs = Poller.nowMs() + RENEW_MS;
+
+    KafkaReader(final KafkaPoller poller) {
+        this.poller = poller;
+        mapping = poller.mapping;
+    }
+
+    /** Returns the partitions in the order of their turns. */
+    Collection<KafkaPartition> partitions() {
+        return partitions.values();
+    }
+
+    void endTurn(final KafkaPartition partition) {
+        partitions.put(partition.id, partitions.remove(partition.id));
+    }
+
+    /** Connects unless it is connected. After a failure, call {@link #disconnect}. */
+    void connect() {
+        if (consumer == null) {
+            consumer = poller.connect();
+            findPartitions();
+        }
+    }
+
+    private <T> T ask(final Function<Duration, T> request) {
+        try {
+            return request.apply(timeout);
+        } catch (final TimeoutException late) {
+            timeout = LATER_TIMEOUT;
+            throw late;
+        }
+    }
+
+    /** Assigns any new partitions, and returns all that have a leader. */
+    private Set<TopicPartition> findPartitions() {
+        final String topic = mapping.source().topic();
+        final Set<TopicPartition> all = new HashSet<>();
+        final Set<TopicPartition> led = new HashSet<>();
+        for (final PartitionInfo info : ask(limit -> consumer.partitionsFor(topic, limit))) {
+            final TopicPartition id = new TopicPartition(topic, info.partition());
+            all.add(id);
+            if (info.leader() != null && !info.leader().isEmpty()) {
+                led.add(id);
+            }
+        }
+        if (all.isEmpty()) {
+            throw new UnknownTopicOrPartitionException("The topic " + topic + " does not exist.");
+        }
+        if (!all.equals(consumer.assignment())) {
+            assign(all);
+        }
+        return led;
+    }
+
+    private void assign(final Set<TopicPartition> all) {
+        consumer.assign(all);
+        final Map<TopicPartition, OffsetAndMetadata> stored =
+                new HashMap<>(ask(limit -> consumer.committed(all, limit)));
+        stored.values().removeIf(Objects::isNull);
+        // A partition has an offset before its first batch runs, and loses it if its topic is
+        // deleted.
+        for (final KafkaPartition partition : List.copyOf(partitions())) {
+            if (!stored.containsKey(partition.id)) {
+                poller.awaitBatch(partition);
+                partitions.remove(partition.id).clear();
+            }
+        }
+        final Map<TopicPartition, Long> starts =
+                stored.isEmpty() ? startOfNewGroup(all) : new HashMap<>();
+        stored.forEach((id, offset) -> starts.put(id, offset.offset()));
+        for (final TopicPartition id : all) {
+            final long start = starts.getOrDefault(id, KafkaPartition.NO_OFFSET);
+            seek(
+                    partitions.computeIfAbsent(
+                            id, added -> new KafkaPartition(id, start, mapping, poller.heldBytes)));
+        }
+    }
+
+    private void seek(final KafkaPartition partition) {
+        if (partition.next == KafkaPartition.NO_OFFSET) {
+            consumer.seekToBeginning(List.of(partition.id));
+        } else {
+            consumer.seek(partition.id, partition.next);
+        }
+    }
+
+    /** Omits the partitions that start at their beginning. */
+    private Map<TopicPartition, Long> startOfNewGroup(final Set<TopicPartition> all) {
+        final long startMs = mapping.source().startMs();
+        final Map<TopicPartition, Long> starts = new HashMap<>();
+        if (startMs == Mapping.Source.OLDEST) {
+            return starts;
+        }
+        starts.putAll(ask(limit -> consumer.endOffsets(all, limit)));
+        // LATEST includes what has arrived since the mapping was enabled.
+        final boolean isLatest = startMs == Mapping.Source.LATEST;
+        final long fromMs = isLatest ? mapping.modifiedAtMs() : startMs;
+        final Map<TopicPartition, Long> times =
+                all.stream().collect(Collectors.toMap(id -> id, id -> fromMs));
+        ask(limit -> consumer.offsetsForTimes(times, limit))
+                .forEach(
+                        (id, first) -> {
+                            // A record that is dated in the future may be of any age.
+                            if (first != null
+                                    && !(isLatest
+                                            && first.timestamp() > System.currentTimeMillis())) {
+                                starts.merge(id, first.offset(), Math::min);
+                            }
+                        });
+        return starts;
+    }
+
+    /**
+     * Finds new partitions, and returns any failure that the client retries in silence. It may
+     * affect only some partitions, so reading continues.
+     */
+    Optional<KafkaException> probe() {
+        final Set<TopicPartition> led = findPartitions();
+        try {
+            consumer.endOffsets(led, FIRST_TIMEOUT);
+        } catch (final TimeoutException late) {
+            return Optional.of(late);
+        }
+        final Optional<TopicPartition> stalled =
+                partitions.keySet().stream()
+                        .filter(id -> !led.contains(id) || awaited.contains(id))
+                        .findFirst();
+        awaited.clear();
+        led.stream().filter(id -> consumer.currentLag(id).orElse(0) > 0).forEach(awaited::add);
+        return stalled.map(
+                id ->
+                        new KafkaException(
+                                "It does not deliver the records of "
+                                        + id
+                                        + ". Check the partition's leader."));
+    }
+
+    /** Reads into the partitions that have room, and returns whether any has moved on. */
+    boolean read(final long waitMs) {
+        final Map<Boolean, Set<TopicPartition>> isPaused =
+                partitions().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        partition ->
+                                                partition.hasEnough()
+                                                        || !poller.heldBytes.hasRoom(),
+                                        Collectors.mapping(
+                                                partition -> partition.id, Collectors.toSet())));
+        consumer.pause(isPaused.get(true));
+        consumer.resume(isPaused.get(false));
+        awaited.removeAll(isPaused.get(true));
+        final ConsumerRecords<ByteBuffer, ByteBuffer> records;
+        try {
+            records = poller.memory.read(() -> consumer.poll(Duration.ofMillis(waitMs)));
+        } catch (final OffsetOutOfRangeException gone) {
+            reset(gone);
+            return false;
+        }
+        records.partitions().forEach(id -> records.records(id).forEach(partitions.get(id)::add));
+        // The markers of transactions and aborted records also have offsets.
+        records.nextOffsets().forEach((id, next) -> partitions.get(id).next = next.offset());
+        if (records.isEmpty() && records.nextOffsets().isEmpty()) {
+            return false;
+        }
+        awaited.clear();
+        return true;
+    }
+
+    /** Continues where a truncated log diverges, or else at the oldest record. */
+    private void reset(final OffsetOutOfRangeException gone) {
+        final Map<TopicPartition, Long> starts =
+                new HashMap<>(ask(limit -> consumer.beginningOffsets(gone.partitions(), limit)));
+        if (gone instanceof LogTruncationException truncated) {
+            truncated.divergentOffsets().forEach((id, offset) -> starts.put(id, offset.offset()));
+        }
+        for (final TopicPartition id : gone.partitions()) {
+            final KafkaPartition partition = partitions.get(id);
+            partition.next = starts.get(id);
+            seek(partition);
+            poller.shared.log.accept(
+                    "warning: %s: Kafka no longer has offset %s of %s, so reading continues at %s. Records may be lost; check the topic's retention."
+                            .formatted(
+                                    MappingKey.of(mapping),
+                                    gone.offsetOutOfRangePartitions().get(id),
+                                    id,
+                                    partition.next));
+        }
+    }
+
+    boolean isCommitted() {
+        return partitions().stream().allMatch(KafkaPartition::isCommitted);
+    }
+
+    /** Commits the offsets that have moved, and the starting offsets of new partitions. */
+    void commit() {
+        if (Poller.nowMs() >= renewAtMs) {
+            partitions().forEach(partition -> partition.committed = KafkaPartition.NO_OFFSET);
+            renewAtMs = Poller.nowMs() + RENEW_MS;
+        }
+        final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        for (final KafkaPartition partition : partitions()) {
+            if (!partition.isCommitted()) {
+                offsets.put(partition.id, new OffsetAndMetadata(partition.firstUnhandled()));
+            }
+        }
+        if (!offsets.isEmpty()) {
+            ask(
+                    limit -> {
+                        consumer.commitSync(offsets, limit);
+                        return null;
+                    });
+            offsets.forEach((id, offset) -> partitions.get(id).committed = offset.offset());
+        }
+    }
+
+    void disconnect() {
+        final Consumer<?, ?> open = consumer;
+        consumer = null;
+        awaited.clear();
+        if (open != null) {
+            open.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    /** Forgets all records. No batch may be running. */
+    @Override
+    public void close() {
+        partitions().forEach(KafkaPartition::clear);
+        partitions.clear();
+        disconnect();
+    }
+}
