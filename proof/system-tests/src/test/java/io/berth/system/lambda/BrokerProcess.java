@@ -90,6 +90,9 @@ listener.name.clients.plain.sasl.jaas.config=%5$s required user_berth="%6$s";
 log.dirs=%7$s
 offsets.topic.replication.factor=1
 offsets.topic.num.partitions=1
+transaction.state.log.replication.factor=1
+transaction.state.log.num.partitions=1
+transaction.state.log.min.isr=1
 log.cleaner.enable=false
 broker.session.timeout.ms=3000
 broker.heartbeat.interval.ms=500
@@ -129,6 +132,10 @@ broker.heartbeat.interval.ms=500
                 "sasl.jaas.config",
                 "%s required username=\"berth\" password=\"%s\";"
                         .formatted(PlainLoginModule.class.getName(), password));
+    }
+
+    int port() {
+        return port;
     }
 
     String address() {

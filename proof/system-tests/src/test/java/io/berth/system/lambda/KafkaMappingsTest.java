@@ -10,10 +10,8 @@ import io.berth.events.EventInfo;
 import io.berth.events.EventState;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
-import io.berth.proof.harness.Harness;
-import java.io.IOException;
+import io.berth.system.Said;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,21 +20,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
-import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,99 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Tag("concurrent")
 @Timeout(240)
-class KafkaMappingsTest {
+class KafkaMappingsTest extends OnKafka {
     private static final String REPORTS = ",'FunctionResponseTypes':['ReportBatchItemFailures']";
-
-    @TempDir static Path home;
-
-    private static BrokerProcess broker;
-    private static SourceCluster cluster;
-    private static Admin admin;
-    private static KafkaProducer<String, String> producer;
-
-    @BeforeAll
-    static void start() throws Exception {
-        broker = BrokerProcess.kafka(home);
-        broker.start();
-        cluster = new SourceCluster();
-        logIn(BrokerProcess.PASSWORD);
-        broker.awaitListening();
-        final Map<String, Object> settings =
-                new HashMap<>(BrokerProcess.login(BrokerProcess.PASSWORD));
-        settings.put("bootstrap.servers", broker.address());
-        admin = Admin.create(settings);
-        producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.closeAll(producer, admin, cluster, broker);
-    }
-
-    private static void logIn(final String password) throws IOException {
-        final Path file =
-                Files.write(
-                        home.resolve("client.properties"),
-                        BrokerProcess.login(password).entrySet().stream()
-                                .map(Map.Entry::toString)
-                                .toList());
-        cluster.berth(
-                "brokers add kafka --connect-timeout 60s --kafka "
-                        + broker.address()
-                        + " --secrets",
-                file);
-    }
-
-    /** Creates a function, and a topic and a consumer group of the same name. */
-    private static void create(final String name, final int partitions, final String... script)
-            throws Exception {
-        cluster.create(name, script);
-        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
-    }
-
-    private static String map(final String name, final String position, final String more) {
-        return cluster.map(
-                "{'FunctionName':'%1$s','Topics':['%1$s'],'SelfManagedKafkaEventSourceConfig':{'ConsumerGroupId':'%1$s'},'StartingPosition':'%2$s','SelfManagedEventSource':{'Endpoints':{'KAFKA_BOOTSTRAP_SERVERS':['%3$s']}}%4$s}"
-                        .formatted(name, position, broker.address(), more));
-    }
-
-    private static void send(final String topic, final int partition, final int count) {
-        for (int i = 0; i < count; i++) {
-            producer.send(
-                    new ProducerRecord<>(
-                            topic,
-                            partition,
-                            System.currentTimeMillis(),
-                            "key",
-                            "value",
-                            List.of(new RecordHeader("h", new byte[] {1, -1}))));
-        }
-        producer.flush();
-    }
-
-    private static void awaitCommitted(final String group, final long records) {
-        cluster.cell.await(
-                Harness.LIMIT,
-                () -> records + " committed records, " + cluster.store.sources().mappings(TENANT),
-                () ->
-                        admin
-                                        .listConsumerGroupOffsets(group)
-                                        .partitionsToOffsetAndMetadata()
-                                        .toCompletionStage()
-                                        .toCompletableFuture()
-                                        .join()
-                                        .values()
-                                        .stream()
-                                        .mapToLong(OffsetAndMetadata::offset)
-                                        .sum()
-                                == records);
-    }
-
-    private static List<String> offsets(final String function) {
-        return cluster.events(function).stream()
-                .map(event -> String.join(" ", event.findValuesAsText("offset")))
-                .toList();
-    }
 
     private static String failure(final String topic, final int offset) {
         return "{\"batchItemFailures\":[{\"itemIdentifier\":{\"partition\":\"%s-0\",\"offset\":%d}}]}"
@@ -333,6 +238,136 @@ class KafkaMappingsTest {
         awaitCommitted("neighbour", 1);
         assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
         assertTrue(member().isRunning());
+    }
+
+    @Test
+    void shouldReplayOnlyTheRecordsThatWereKeptWithTheirValues() throws Exception {
+        create("large", 1, "fail", "fail");
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer("zstd")) {
+            out.send(new ProducerRecord<>("large", new byte[1_500_000]));
+            out.send(new ProducerRecord<>("large", new byte[5_000_000]));
+            out.send(new ProducerRecord<>("large", null));
+        }
+        map("large", "TRIM_HORIZON", ",'BatchSize':1,'MaximumRetryAttempts':0");
+        awaitCommitted("large", 3);
+
+        final Said said =
+                Said.run(
+                        "events replay --function large --dir", cluster.cell.cluster().directory());
+
+        assertTrue(
+                said.code() == 1 && said.toString().contains("too large to keep"), said::toString);
+        cluster.awaitEvents("large", 3);
+        assertEquals(List.of("0", "2", "2"), offsets("large"));
+        assertEquals(List.of("PayloadTooLarge", "RetriesExhausted"), conditions("large"));
+    }
+
+    private static List<String> conditions(final String function) {
+        return cluster.store.list(TENANT, function, EventState.FAILED, "", 10).items().stream()
+                .map(EventInfo::condition)
+                .sorted()
+                .toList();
+    }
+
+    private static void sendDated(final String topic, final long aheadMs) throws Exception {
+        producer.send(
+                        new ProducerRecord<>(
+                                topic, 0, System.currentTimeMillis() + aheadMs, "key", "value"))
+                .get();
+    }
+
+    @Test
+    void shouldSkipOldRecordsBehindOneThatIsDatedInTheFuture() throws Exception {
+        create("future", 1);
+        sendDated("future", 1_800_000);
+        send("future", 0, 5);
+        map("future", "LATEST", ",'BatchSize':1");
+        awaitCommitted("future", 6);
+        send("future", 0, 1);
+
+        awaitCommitted("future", 7);
+        assertEquals(List.of("6"), offsets("future"));
+    }
+
+    @Test
+    void shouldGiveUpAnOldRecordInTheMiddleOfABatch() throws Exception {
+        create("aged", 1);
+        send("aged", 0, 1);
+        sendDated("aged", -3_600_000);
+        send("aged", 0, 1);
+        map("aged", "TRIM_HORIZON", ",'MaximumRecordAgeInSeconds':600");
+
+        awaitCommitted("aged", 3);
+        assertEquals(List.of("0", "2"), offsets("aged"));
+        assertEquals(List.of("EventAgeExceeded"), conditions("aged"));
+    }
+
+    @Test
+    void shouldDeliverOnlyCommittedTransactionsAndLeaveNoLag() throws Exception {
+        create("atomic", 1);
+        map("atomic", "TRIM_HORIZON", ",'BatchSize':1");
+        final Map<String, Object> settings =
+                new HashMap<>(BrokerProcess.login(BrokerProcess.PASSWORD));
+        settings.putAll(
+                Map.of("bootstrap.servers", broker.address(), "transactional.id", "atomic"));
+        try (KafkaProducer<String, String> out =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            out.initTransactions();
+            for (int i = 0; i < 4; i++) {
+                out.beginTransaction();
+                out.send(new ProducerRecord<>("atomic", "value")).get();
+                if (i % 2 == 0) {
+                    out.commitTransaction();
+                } else {
+                    out.abortTransaction();
+                }
+                // The record and the transaction's marker take one offset each.
+                awaitCommitted("atomic", 2 * i + 2);
+            }
+        }
+        assertEquals(List.of("0", "4"), offsets("atomic"));
+    }
+
+    @Test
+    void shouldWarnOfRecordsThatKafkaDeletedBeforeTheyWereRead() throws Exception {
+        final TopicPartition partition = new TopicPartition("expired", 0);
+        create("expired", 1);
+        send("expired", 0, 5);
+        admin.alterConsumerGroupOffsets("expired", Map.of(partition, new OffsetAndMetadata(1)))
+                .all()
+                .get();
+        admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(3))).all().get();
+        map("expired", "LATEST", ",'BatchSize':2");
+
+        awaitCommitted("expired", 5);
+        assertEquals(List.of("3 4"), offsets("expired"));
+        final String log = Files.readString(member().logFile());
+        assertTrue(
+                log.contains(
+                        "Kafka no longer has offset 1 of expired-0, so reading continues at 3."),
+                log);
+    }
+
+    @Tag("release")
+    @Test
+    void shouldReadARecreatedTopicAndAnAddedPartitionFromTheirBeginnings() throws Exception {
+        create("reborn", 1);
+        send("reborn", 0, 1);
+        final String mapping = map("reborn", "TRIM_HORIZON", ",'BatchSize':1");
+        awaitCommitted("reborn", 1);
+        admin.deleteTopics(List.of("reborn")).all().get();
+        cluster.awaitState(mapping, "The topic reborn does not exist.");
+        admin.createTopics(List.of(new NewTopic("reborn", 1, (short) 1))).all().get();
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer("none")) {
+            out.send(new ProducerRecord<>("reborn", null));
+            out.send(new ProducerRecord<>("reborn", null));
+            awaitCommitted("reborn", 2);
+            admin.createPartitions(Map.of("reborn", NewPartitions.increaseTo(2))).all().get();
+            out.send(new ProducerRecord<>("reborn", 1, null, null));
+        }
+
+        awaitCommitted("reborn", 3);
+        assertEquals(List.of("0", "0", "1", "0"), offsets("reborn"));
     }
 
     private static LocalProcess member() {

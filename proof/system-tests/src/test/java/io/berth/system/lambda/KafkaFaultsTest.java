@@ -1,0 +1,226 @@
+package io.berth.system.lambda;
+
+import static io.berth.system.lambda.SourceCluster.TENANT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.events.Broker;
+import io.berth.events.Outcome;
+import io.berth.proof.harness.Harness;
+import io.berth.system.lambda.KafkaProxy.Fault;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Mappings whose requests to Kafka fail or are delayed. */
+@Tag("long")
+@Tag("concurrent")
+@Tag("release")
+@Timeout(240)
+class KafkaFaultsTest extends OnKafka {
+    private static final List<Fault> FAULTS =
+            List.of(
+                    Fault.DENY,
+                    Fault.LOSE_REQUEST,
+                    Fault.LOSE_RESPONSE,
+                    Fault.DENY_PART,
+                    Fault.DELAY);
+
+    private KafkaProxy proxy;
+    private String mapping;
+
+    @BeforeEach
+    void startProxy() throws IOException {
+        proxy = new KafkaProxy(broker.port());
+        assertEquals(
+                Outcome.OK,
+                cluster.store
+                        .sources()
+                        .putBroker(
+                                new Broker(
+                                        "proxy",
+                                        Broker.Kind.KAFKA,
+                                        proxy.address(),
+                                        "",
+                                        List.of(TENANT),
+                                        BrokerProcess.login(BrokerProcess.PASSWORD))));
+    }
+
+    @AfterEach
+    void stopProxy() throws IOException {
+        if (mapping != null) {
+            cluster.send("DELETE", mapping, "");
+        }
+        proxy.close();
+    }
+
+    private void mapThroughProxy(final String name, final String position, final String more) {
+        mapping = map(proxy.address(), name, position, more);
+    }
+
+    @Test
+    void shouldKeepARunningBatchWhenAFetchIsDenied() throws Exception {
+        create("denied", 1, "wait");
+        send("denied", 0, 1);
+        mapThroughProxy("denied", "TRIM_HORIZON", ",'BatchSize':1");
+        cluster.awaitEvents("denied", 1);
+        final CountDownLatch fetches = new CountDownLatch(1);
+        proxy.faults =
+                kind -> {
+                    if (kind != ApiKeys.FETCH) {
+                        return Fault.NONE;
+                    }
+                    fetches.countDown();
+                    return Fault.DENY;
+                };
+        // An earlier fetch would still deliver the next record.
+        fetches.await();
+        send("denied", 0, 1);
+        cluster.awaitState(mapping, "PROBLEM: Broker proxy: Not authorized");
+        Files.createFile(cluster.file("denied", "go"));
+        proxy.heal();
+
+        awaitCommitted("denied", 2);
+        assertEquals(List.of("0", "1"), offsets("denied"));
+        cluster.awaitState(mapping, "\"LastProcessingResult\":\"OK\"");
+    }
+
+    @Test
+    void shouldRepeatNoBatchWhenSettingsChangeWhileCommitsFail() throws Exception {
+        create("changed", 1, "wait");
+        send("changed", 0, 5);
+        mapThroughProxy("changed", "TRIM_HORIZON", ",'BatchSize':2");
+        cluster.awaitEvents("changed", 1);
+        proxy.disturb(ApiKeys.OFFSET_COMMIT, Fault.DENY);
+        Files.createFile(cluster.file("changed", "go"));
+        cluster.awaitState(mapping, "does not take note of handled records");
+        assertEquals(202, cluster.send("PUT", mapping, "{'BatchSize':3}").statusCode());
+        cluster.awaitState(mapping, "No records processed");
+        final AtomicInteger commits = new AtomicInteger();
+        proxy.faults =
+                kind ->
+                        kind == ApiKeys.OFFSET_COMMIT && commits.getAndIncrement() == 0
+                                ? Fault.DENY
+                                : Fault.NONE;
+
+        awaitCommitted("changed", 5);
+        assertEquals(List.of("0 1", "2 3 4"), offsets("changed"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "METADATA",
+                "FIND_COORDINATOR",
+                "OFFSET_FETCH",
+                "LIST_OFFSETS",
+                "FETCH",
+                "OFFSET_COMMIT"
+            })
+    void shouldStartAtTheRightRecordWhenTheFirstRequestsFail(final ApiKeys failing)
+            throws Exception {
+        final String name = failing.name;
+        final Queue<Fault> left = new ConcurrentLinkedQueue<>(FAULTS.subList(0, 3));
+        create(name, 1);
+        send(name, 0, 2);
+        proxy.faults =
+                kind ->
+                        Objects.requireNonNullElse(
+                                kind == failing ? left.poll() : null, Fault.NONE);
+        mapThroughProxy(name, "LATEST", "");
+        send(name, 0, 1);
+
+        awaitCommitted(name, 3);
+        cluster.cell.await(Harness.LIMIT, left::toString, left::isEmpty);
+        assertEquals(List.of("2"), offsets(name));
+    }
+
+    @Test
+    void shouldDeliverEachRecordOnceAndInOrderWhenEveryFifthRequestFails() throws Exception {
+        final Map<ApiKeys, Integer> counts = new ConcurrentHashMap<>();
+        proxy.faults =
+                kind -> {
+                    final int count = counts.merge(kind, 1, Integer::sum);
+                    // Without the versions, the client would log in by an older protocol.
+                    return kind != ApiKeys.API_VERSIONS && count % 5 == 0
+                            ? FAULTS.get(count / 5 % FAULTS.size())
+                            : Fault.NONE;
+                };
+        create("stormy", 3);
+        mapThroughProxy("stormy", "TRIM_HORIZON", ",'BatchSize':20");
+        for (int round = 0; round < 50; round++) {
+            IntStream.range(0, 3).forEach(partition -> send("stormy", partition, 20));
+            cluster.awaitEvents("stormy", 3 * round + 1);
+        }
+
+        awaitCommitted("stormy", 3_000);
+        for (final String partition : List.of("stormy-0", "stormy-1", "stormy-2")) {
+            assertEquals(
+                    IntStream.range(0, 1_000).mapToObj(Integer::toString).toList(),
+                    cluster.events("stormy").stream()
+                            .flatMap(
+                                    event ->
+                                            event
+                                                    .findPath(partition)
+                                                    .findValuesAsText("offset")
+                                                    .stream())
+                            .toList());
+        }
+    }
+
+    @Test
+    void shouldWaitForABrokerThatCommitsSlowly() throws Exception {
+        create("slow", 1);
+        send("slow", 0, 1);
+        proxy.delayMs = 5_500;
+        proxy.disturb(ApiKeys.OFFSET_COMMIT, Fault.DELAY);
+        mapThroughProxy("slow", "TRIM_HORIZON", "");
+
+        awaitCommitted("slow", 1);
+        assertEquals(List.of("0"), offsets("slow"));
+    }
+
+    @Test
+    void shouldReportFetchesThatTheClientRetriesInSilence() throws Exception {
+        create("silent", 1);
+        send("silent", 0, 1);
+        proxy.disturb(ApiKeys.FETCH, Fault.LOSE_RESPONSE);
+        mapThroughProxy("silent", "TRIM_HORIZON", "");
+
+        cluster.awaitState(
+                mapping, "PROBLEM: Broker proxy: It does not deliver the records of silent-0.");
+        proxy.heal();
+        awaitCommitted("silent", 1);
+        assertEquals(List.of("0"), offsets("silent"));
+    }
+
+    @Test
+    void shouldReadTheOtherPartitionsWhileOneHasNoLeader() throws Exception {
+        create("leaderless", 2);
+        send("leaderless", 0, 1);
+        send("leaderless", 1, 2);
+        proxy.disturb(ApiKeys.METADATA, Fault.NO_LEADER);
+        mapThroughProxy("leaderless", "TRIM_HORIZON", "");
+
+        awaitCommitted("leaderless", 2);
+        cluster.awaitState(mapping, "It does not deliver the records of leaderless-0.");
+        proxy.heal();
+        awaitCommitted("leaderless", 3);
+        assertEquals(List.of("0 1", "0"), offsets("leaderless"));
+    }
+}

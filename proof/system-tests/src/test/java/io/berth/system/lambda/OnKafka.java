@@ -1,0 +1,121 @@
+package io.berth.system.lambda;
+
+import static io.berth.system.lambda.SourceCluster.TENANT;
+
+import io.berth.proof.harness.Harness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.CloseHelper;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Gives a test class a real Kafka, and a cluster that has it as a broker. */
+abstract class OnKafka {
+    @TempDir static Path home;
+
+    static BrokerProcess broker;
+    static SourceCluster cluster;
+    static Admin admin;
+    static KafkaProducer<String, String> producer;
+
+    @BeforeAll
+    static void start() throws Exception {
+        broker = BrokerProcess.kafka(home);
+        broker.start();
+        cluster = new SourceCluster();
+        logIn(BrokerProcess.PASSWORD);
+        broker.awaitListening();
+        final Map<String, Object> settings =
+                new HashMap<>(BrokerProcess.login(BrokerProcess.PASSWORD));
+        settings.put("bootstrap.servers", broker.address());
+        admin = Admin.create(settings);
+        producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    }
+
+    @AfterAll
+    static void stop() {
+        CloseHelper.closeAll(producer, admin, cluster, broker);
+    }
+
+    static void logIn(final String password) throws IOException {
+        final Path file =
+                Files.write(
+                        home.resolve("client.properties"),
+                        BrokerProcess.login(password).entrySet().stream()
+                                .map(Map.Entry::toString)
+                                .toList());
+        cluster.berth(
+                "brokers add kafka --connect-timeout 60s --kafka "
+                        + broker.address()
+                        + " --secrets",
+                file);
+    }
+
+    /** Creates a function, and a topic and a consumer group of the same name. */
+    static void create(final String name, final int partitions, final String... script)
+            throws Exception {
+        cluster.create(name, script);
+        admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
+    }
+
+    static String map(final String name, final String position, final String more) {
+        return map(broker.address(), name, position, more);
+    }
+
+    static String map(
+            final String server, final String name, final String position, final String more) {
+        return cluster.map(
+                "{'FunctionName':'%1$s','Topics':['%1$s'],'SelfManagedKafkaEventSourceConfig':{'ConsumerGroupId':'%1$s'},'StartingPosition':'%2$s','SelfManagedEventSource':{'Endpoints':{'KAFKA_BOOTSTRAP_SERVERS':['%3$s']}}%4$s}"
+                        .formatted(name, position, server, more));
+    }
+
+    static void send(final String topic, final int partition, final int count) {
+        for (int i = 0; i < count; i++) {
+            producer.send(
+                    new ProducerRecord<>(
+                            topic,
+                            partition,
+                            System.currentTimeMillis(),
+                            "key",
+                            "value",
+                            List.of(new RecordHeader("h", new byte[] {1, -1}))));
+        }
+        producer.flush();
+    }
+
+    static void awaitCommitted(final String group, final long records) {
+        cluster.cell.await(
+                Harness.LIMIT,
+                () -> records + " committed records, " + cluster.store.sources().mappings(TENANT),
+                () ->
+                        admin
+                                        .listConsumerGroupOffsets(group)
+                                        .partitionsToOffsetAndMetadata()
+                                        .toCompletionStage()
+                                        .toCompletableFuture()
+                                        .join()
+                                        .values()
+                                        .stream()
+                                        .mapToLong(OffsetAndMetadata::offset)
+                                        .sum()
+                                == records);
+    }
+
+    static List<String> offsets(final String function) {
+        return cluster.events(function).stream()
+                .map(event -> String.join(" ", event.findValuesAsText("offset")))
+                .toList();
+    }
+}
