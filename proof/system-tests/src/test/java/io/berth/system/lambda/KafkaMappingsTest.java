@@ -12,6 +12,7 @@ import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.system.Said;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -171,6 +173,23 @@ class KafkaMappingsTest extends OnKafka {
                         .flatMap(event -> event.findValuesAsText("value").stream())
                         .map(String::length)
                         .collect(Collectors.toSet()));
+    }
+
+    /** The host's temporary directory may be mounted noexec. */
+    @Test
+    void shouldUnpackNativeCodecsInTheMembersDirectory() throws Exception {
+        create("native", 1);
+        try (KafkaProducer<byte[], byte[]> out = compressingProducer("snappy")) {
+            out.send(new ProducerRecord<>("native", new byte[100]));
+        }
+        map("native", "TRIM_HORIZON", ",'BatchSize':1");
+
+        awaitCommitted("native", 1);
+        try (Stream<Path> files = Files.walk(member().directory())) {
+            assertTrue(
+                    files.anyMatch(
+                            file -> file.toString().matches(".*/pollers/.*libsnappyjava.*")));
+        }
     }
 
     @Test
