@@ -7,10 +7,14 @@ import io.berth.control.ControlRoute;
 import io.berth.control.FunctionCapacity;
 import io.berth.placement.view.CallJournal;
 import io.berth.placement.view.ClusterDirectory;
+import io.berth.placement.view.FunctionIds;
 import io.berth.placement.view.FunctionLimits;
+import io.berth.placement.view.FunctionListing;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Tells the event store whether a function exists and what limits it. Only the leader knows every
@@ -67,7 +71,29 @@ public final class CapacityRoute implements ControlRoute {
                                         limits.memoryMb(),
                                         limits.perSandbox(),
                                         limits.tenantMb(),
-                                        fleetMb))
+                                        fleetMb,
+                                        timeoutMs(journal, tenant, function)))
                 .orElse(FunctionCapacity.MISSING);
+    }
+
+    private static long timeoutMs(
+            final CallJournal journal, final String tenant, final String function) {
+        return versions(journal, tenant, function)
+                .mapToLong(version -> TimeUnit.NANOSECONDS.toMillis(version.timeoutNs()))
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the one or two versions that a call to {@code NAME[:QUALIFIER]} may run. */
+    private static Stream<FunctionListing.Item> versions(
+            final CallJournal journal, final String tenant, final String function) {
+        final FunctionIds ids = journal.tenant(tenant).idsOf(function).orElse(null);
+        if (ids == null) {
+            return Stream.empty();
+        }
+        return ids.byVersion().keySet().stream()
+                .filter(number -> number == 0 || !ids.name().equals(function))
+                .map(number -> new FunctionListing.Query(tenant, ids.name(), number - 1, true, 1))
+                .flatMap(query -> journal.directory().functions(query).items().stream());
     }
 }

@@ -9,6 +9,8 @@ package io.berth.control;
  * @param memoryMb the memory of a sandbox; the largest of all versions.
  * @param tenantMb the tenant's memory quota, or 0 for none.
  * @param fleetMb the memory of all active workers.
+ * @param timeoutMs the longest timeout of the requested versions, or 0 if the node runs release
+ *     0.3.
  */
 public record FunctionCapacity(
         boolean exists,
@@ -17,11 +19,24 @@ public record FunctionCapacity(
         int memoryMb,
         int perSandbox,
         long tenantMb,
-        long fleetMb) {
+        long fleetMb,
+        long timeoutMs) {
     public static final String PATH = "/capacity";
 
     /** Serves the digest of a function's manifest, which is empty if it has none. */
     public static final String MANIFEST_PATH = "/manifest";
 
     public static final FunctionCapacity MISSING = new FunctionCapacity(false, 0, 0, 0, 1, 0, 0);
+
+    /** Creates the limits of a target whose timeout is unknown. */
+    public FunctionCapacity(
+            final boolean exists,
+            final long reserved,
+            final long unreserved,
+            final int memoryMb,
+            final int perSandbox,
+            final long tenantMb,
+            final long fleetMb) {
+        this(exists, reserved, unreserved, memoryMb, perSandbox, tenantMb, fleetMb, 0);
+    }
 }

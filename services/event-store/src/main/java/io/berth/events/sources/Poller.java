@@ -135,8 +135,8 @@ abstract class Poller {
     }
 
     /**
-     * Deletes messages or commits offsets. After a failure it pauses, so that handled records do
-     * not run again at full speed.
+     * Commits offsets. After a failure it pauses, so that handled records do not run again at full
+     * speed.
      *
      * @return whether it has succeeded.
      */
@@ -144,18 +144,25 @@ abstract class Poller {
         try {
             request.run();
         } catch (final RuntimeException failure) {
-            settleProblem =
-                    oneLine(
-                            "Broker "
-                                    + broker.name()
-                                    + " does not take note of handled records: "
-                                    + explain(failure));
+            onSettled(failure);
             pause(Math.min(LONGEST_RECONNECT_MS, backoffMs(settleFailures.incrementAndGet())));
             return false;
         }
-        settleProblem = "";
+        onSettled(null);
         settleFailures.set(0);
         return true;
+    }
+
+    /** Records the outcome of a delete or commit. {@code failure} is null if it has succeeded. */
+    final void onSettled(final RuntimeException failure) {
+        settleProblem =
+                failure == null
+                        ? ""
+                        : oneLine(
+                                "Broker "
+                                        + broker.name()
+                                        + " does not take note of handled records: "
+                                        + explain(failure));
     }
 
     /** Counts the records of a call. {@code problem} is empty if all have succeeded. */

@@ -1,68 +1,50 @@
 package io.berth.events.sources;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.events.Mapping;
-import io.berth.events.QueueArn;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
-import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.services.sqs.SqsClient;
-import software.amazon.awssdk.services.sqs.model.BatchResultErrorEntry;
-import software.amazon.awssdk.services.sqs.model.ChangeMessageVisibilityBatchRequestEntry;
-import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
-import software.amazon.awssdk.services.sqs.model.Message;
-import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeName;
-import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
-import software.amazon.awssdk.services.sqs.model.SqsException;
+import java.util.stream.Stream;
 
 /**
  * The messages that one thread has received and still holds. It keeps them invisible to other
  * consumers.
  */
 final class SqsBatch implements AutoCloseable {
-    /** The most messages in one request. */
-    static final int PER_REQUEST = 10;
+    /** After this many failed requests in a row, the failure counts as lasting. */
+    static final int ATTEMPTS = 3;
 
-    private final Queue queue;
+    /**
+     * What a call may need besides its timeout: a cold start before it, and the deletes after it.
+     */
+    private static final long MARGIN_MS = 15_000;
+
+    /** A message that is younger than this gains too little from an extension before its call. */
+    private static final long FRESH_MS = 250;
+
+    final SqsQueue queue;
+
     private final Mapping.Source source;
     private final HeldBytes heldBytes;
-    private final List<Held> held = new ArrayList<>();
+    private final int visibilityS;
+    private final long visibilityMs;
+    private final List<SqsMessage> held = new ArrayList<>();
+    private int mostInEvent = Integer.MAX_VALUE;
     private long extendAtMs;
 
-    /** A queue, with the time for which a received message is invisible. */
-    record Queue(SqsClient client, String url, int visibilityS) {
-        static Queue of(final SqsClient client, final QueueArn arn) {
-            final String url = SqsClients.urlOf(client, arn);
-            final String seconds =
-                    client.getQueueAttributes(
-                                    request ->
-                                            request.queueUrl(url)
-                                                    .attributeNames(
-                                                            QueueAttributeName.VISIBILITY_TIMEOUT))
-                            .attributes()
-                            .getOrDefault(QueueAttributeName.VISIBILITY_TIMEOUT, "30");
-            // A shorter time could not be extended before it runs out.
-            return new Queue(client, url, Math.max(2, Integer.parseInt(seconds)));
-        }
-    }
-
-    /** A message with its record in the event. {@code group} is null outside a FIFO queue. */
-    record Held(String id, String receipt, String group, byte[] json) {}
-
-    SqsBatch(final Queue queue, final Mapping.Source source, final HeldBytes heldBytes) {
+    SqsBatch(final SqsQueue queue, final Mapping.Source source, final HeldBytes heldBytes) {
         this.queue = queue;
         this.source = source;
         this.heldBytes = heldBytes;
+        visibilityS = queue.visibilityS();
+        visibilityMs = TimeUnit.SECONDS.toMillis(visibilityS);
+        extendAtMs = Poller.nowMs();
     }
 
     int size() {
@@ -75,75 +57,28 @@ final class SqsBatch implements AutoCloseable {
                 >= Poller.MAX_EVENT_BYTES;
     }
 
-    /** Waits up to this long for messages, and returns their number. */
-    int receive(final int most, final int waitS) {
-        final List<Message> messages =
-                queue.client
-                        .receiveMessage(
-                                request ->
-                                        request.queueUrl(queue.url)
-                                                .maxNumberOfMessages(Math.min(PER_REQUEST, most))
-                                                .waitTimeSeconds(waitS)
-                                                .visibilityTimeout(queue.visibilityS)
-                                                .messageSystemAttributeNames(
-                                                        MessageSystemAttributeName.ALL)
-                                                .messageAttributeNames("All"))
-                        .messages();
-        extendAtMs = held.isEmpty() ? Poller.nowMs() + untilExtensionMs() : extendAtMs;
-        for (final Message message : messages) {
-            final byte[] json = recordOf(message).toString().getBytes(UTF_8);
-            held.add(
-                    new Held(
-                            message.messageId(),
-                            message.receiptHandle(),
-                            source.queue().isFifo()
-                                    ? message.attributesAsStrings().get("MessageGroupId")
-                                    : null,
-                            json));
-            heldBytes.add(json.length);
-        }
-        return messages.size();
+    /** Waits up to this long for messages, and returns the new ones. */
+    List<SqsMessage> receive(final int most, final int waitS) {
+        final List<SqsMessage> messages =
+                queue.receive(most, waitS, visibilityS).stream()
+                        .map(message -> new SqsMessage(message, source))
+                        .toList();
+        extendAtMs = held.isEmpty() ? Poller.nowMs() + visibilityMs / 3 : extendAtMs;
+        held.addAll(messages);
+        messages.forEach(message -> heldBytes.add(message.json.length));
+        return messages;
     }
 
-    private ObjectNode recordOf(final Message message) {
-        final ObjectNode record =
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("messageId", message.messageId())
-                        .put("receiptHandle", message.receiptHandle())
-                        .put("body", message.body());
-        message.attributesAsStrings().forEach(record.putObject("attributes")::put);
-        final ObjectNode attributes = record.putObject("messageAttributes");
-        message.messageAttributes()
-                .forEach(
-                        (name, value) -> {
-                            final ObjectNode attribute = attributes.putObject(name);
-                            if (value.binaryValue() == null) {
-                                attribute.put("stringValue", value.stringValue());
-                            } else {
-                                attribute.put(
-                                        "binaryValue", value.binaryValue().asByteArrayUnsafe());
-                            }
-                            attribute.putArray("stringListValues");
-                            attribute.putArray("binaryListValues");
-                            attribute.put("dataType", value.dataType());
-                        });
-        return record.put(
-                        "md5OfMessageAttributes",
-                        message.messageAttributes().isEmpty()
-                                ? null
-                                : message.md5OfMessageAttributes())
-                .put("md5OfBody", message.md5OfBody())
-                .put("eventSource", "aws:sqs")
-                .put("eventSourceARN", source.address())
-                .put("awsRegion", source.queue().region());
-    }
-
-    /** Returns the first messages that fit into one event. */
-    List<Held> next() {
+    /**
+     * Returns the first messages that fit into one event, and hides them for as long as a call may
+     * take.
+     */
+    List<SqsMessage> next(final long timeoutMs) {
+        extend(held, Math.max(FRESH_MS, visibilityMs - timeoutMs - MARGIN_MS));
+        dropLapsed();
         int count = 0;
         for (long bytes = 0;
-                count < held.size()
+                count < Math.min(held.size(), mostInEvent)
                         && (count == 0
                                 || bytes + held.get(count).json.length < Poller.MAX_EVENT_BYTES);
                 count++) {
@@ -152,103 +87,104 @@ final class SqsBatch implements AutoCloseable {
         return List.copyOf(held.subList(0, count));
     }
 
-    static byte[] eventOf(final List<Held> messages) {
-        return EventJson.join("{\"Records\":[", messages.stream().map(Held::json).toList(), "]}");
+    /** Limits the next events to this many messages. */
+    void limit(final int count) {
+        mostInEvent = count;
     }
 
-    private long untilExtensionMs() {
-        return TimeUnit.SECONDS.toMillis(queue.visibilityS) / 3;
+    /** Returns whether the visibility timeout covers a function's timeout, as Lambda requires. */
+    boolean covers(final long timeoutMs) {
+        return timeoutMs > 0 && timeoutMs <= visibilityMs;
+    }
+
+    long untilVisibleMs(final SqsMessage message) {
+        return message.hiddenAtMs + visibilityMs - Poller.nowMs();
     }
 
     /**
      * Extends the messages' invisibility if that is due, and returns the time until it is due next.
+     *
+     * @param skipped how many of the first messages to leave to their running function.
      */
-    long keepInvisible() {
+    long keepInvisible(final int skipped) {
         if (Poller.nowMs() >= extendAtMs) {
-            extendAtMs = Poller.nowMs() + untilExtensionMs();
-            setVisibility(queue.visibilityS);
+            final long startMs = Poller.nowMs();
+            final boolean isDone = extend(held.subList(skipped, held.size()), visibilityMs / 6);
+            extendAtMs = startMs + visibilityMs / (isDone ? 3 : 12);
         }
         return Math.max(1, extendAtMs - Poller.nowMs());
     }
 
-    private void setVisibility(final int seconds) {
-        try {
-            for (final List<ChangeMessageVisibilityBatchRequestEntry> entries :
-                    requests(
-                            held,
-                            (id, receipt) ->
-                                    ChangeMessageVisibilityBatchRequestEntry.builder()
-                                            .id(id)
-                                            .receiptHandle(receipt)
-                                            .visibilityTimeout(seconds)
-                                            .build())) {
-                queue.client.changeMessageVisibilityBatch(
-                        request -> request.queueUrl(queue.url).entries(entries));
+    private boolean extend(final List<SqsMessage> messages, final long leastAgeMs) {
+        final long nowMs = Poller.nowMs();
+        return hide(
+                messages.stream()
+                        .filter(message -> nowMs - message.hiddenAtMs >= leastAgeMs)
+                        .toList(),
+                visibilityS);
+    }
+
+    /** Returns whether it has succeeded for all messages. */
+    private boolean hide(final List<SqsMessage> messages, final int seconds) {
+        messages.forEach(message -> message.isOverdue = true);
+        final Deque<SqsMessage> left = new ArrayDeque<>(messages);
+        for (int failures = 0; !left.isEmpty() && failures < ATTEMPTS; ) {
+            final List<SqsMessage> sent = takeRequest(left);
+            final SqsQueue.Failed failed = queue.hide(sent, seconds);
+            for (final SqsMessage message : sent) {
+                if (!failed.messages().contains(message)) {
+                    message.hiddenAtMs = Poller.nowMs();
+                    message.isOverdue = false;
+                }
             }
-        } catch (final SdkException failure) {
-            // The messages reappear when their time is up, which at worst delivers them twice.
+            if (SqsClients.isRefusal(failed.cause()) || SqsClients.isDenial(failed.cause())) {
+                // Without the right to extend, a batch whose window is longer must still run.
+                sent.forEach(message -> message.isOverdue = false);
+            } else {
+                left.addAll(failed.messages());
+                failures = failed.messages().size() == sent.size() ? failures + 1 : 0;
+            }
         }
+        return left.isEmpty();
+    }
+
+    /** Removes and returns the messages for one request. */
+    static List<SqsMessage> takeRequest(final Deque<SqsMessage> messages) {
+        return Stream.generate(messages::remove)
+                .limit(Math.min(messages.size(), SqsQueue.PER_REQUEST))
+                .toList();
+    }
+
+    /** Forgets messages that could not be kept invisible, because the queue delivers them again. */
+    private void dropLapsed() {
+        final BitSet lapsed = new BitSet();
+        for (int i = 0; i < held.size(); i++) {
+            lapsed.set(i, held.get(i).isOverdue && untilVisibleMs(held.get(i)) <= 0);
+        }
+        leave(List.copyOf(held), lapsed);
     }
 
     /**
-     * Stops holding the messages of {@link #next}, and returns those to delete. Those that have
-     * failed are left to the queue's retries. In a FIFO queue, so are all that follow a failure in
-     * their group, or they would overtake it.
+     * Leaves the failed ones among these messages to the queue's retries, and returns the others,
+     * which it still holds. In a FIFO queue, it also leaves all that follow a failure in their
+     * group, or they would overtake it.
      */
-    List<Held> release(final List<Held> messages, final BitSet failures) {
+    List<SqsMessage> leave(final List<SqsMessage> messages, final BitSet failures) {
+        final Set<SqsMessage> left = new HashSet<>();
+        failures.stream().forEach(index -> left.add(messages.get(index)));
         final Set<String> blocked = new HashSet<>();
-        final List<Held> done = new ArrayList<>();
-        for (int i = 0; i < messages.size(); i++) {
-            final Held message = messages.get(i);
-            if (!failures.get(i) && !blocked.contains(message.group)) {
-                done.add(message);
-            } else if (message.group != null) {
+        for (final SqsMessage message : held) {
+            if (message.group != null
+                    && (left.contains(message) || blocked.contains(message.group))) {
                 blocked.add(message.group);
+                left.add(message);
             }
         }
-        final Set<Held> settled = new HashSet<>(messages);
-        drop(message -> settled.contains(message) || blocked.contains(message.group));
-        return done;
+        drop(left::contains);
+        return messages.stream().filter(message -> !left.contains(message)).toList();
     }
 
-    void delete(final List<Held> done) {
-        for (final List<DeleteMessageBatchRequestEntry> entries :
-                requests(
-                        done,
-                        (id, receipt) ->
-                                DeleteMessageBatchRequestEntry.builder()
-                                        .id(id)
-                                        .receiptHandle(receipt)
-                                        .build())) {
-            final List<BatchResultErrorEntry> refused =
-                    queue.client
-                            .deleteMessageBatch(
-                                    request -> request.queueUrl(queue.url).entries(entries))
-                            .failed();
-            if (!refused.isEmpty()) {
-                throw SqsException.builder()
-                        .statusCode(400)
-                        .awsErrorDetails(
-                                AwsErrorDetails.builder().errorCode(refused.get(0).code()).build())
-                        .build();
-            }
-        }
-    }
-
-    private static <T> List<List<T>> requests(
-            final List<Held> messages, final BiFunction<String, String, T> entry) {
-        final List<List<T>> requests = new ArrayList<>();
-        for (int i = 0; i < messages.size(); i++) {
-            if (i % PER_REQUEST == 0) {
-                requests.add(new ArrayList<>());
-            }
-            requests.get(i / PER_REQUEST)
-                    .add(entry.apply(Integer.toString(i), messages.get(i).receipt));
-        }
-        return requests;
-    }
-
-    private void drop(final Predicate<Held> which) {
+    void drop(final Predicate<SqsMessage> which) {
         heldBytes.add(-held.stream().filter(which).mapToLong(message -> message.json.length).sum());
         held.removeIf(which);
     }
@@ -256,7 +192,10 @@ final class SqsBatch implements AutoCloseable {
     /** Gives back the messages that have not run. */
     @Override
     public void close() {
-        setVisibility(0);
-        drop(message -> true);
+        try {
+            hide(held, 0);
+        } finally {
+            drop(message -> true);
+        }
     }
 }

@@ -70,6 +70,13 @@ public final class SqsClients {
                 && !service.isThrottlingException();
     }
 
+    /** Returns whether the login is wrong or lacks a permission. */
+    static boolean isDenial(final RuntimeException failure) {
+        return failure instanceof AwsServiceException service
+                && (service.statusCode() == 401 || service.statusCode() == 403)
+                && !service.isThrottlingException();
+    }
+
     /**
      * Describes a failure. The server's own message may quote the key, so only its code appears.
      */
@@ -82,10 +89,10 @@ public final class SqsClients {
                     service.awsErrorDetails() == null
                             ? null
                             : service.awsErrorDetails().errorCode();
-            final boolean isLogin = service.statusCode() == 401 || service.statusCode() == 403;
+
             return "It refuses the %s (HTTP %s%s)."
                     .formatted(
-                            isLogin ? "login" : "request",
+                            isDenial(service) ? "login" : "request",
                             service.statusCode(),
                             code == null ? "" : ", " + code);
         }

@@ -1,18 +1,24 @@
 package io.berth.events.sources;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.state.RunResult;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 
 /**
  * Polls a queue. Each thread receives a batch, calls the function and deletes what has succeeded.
@@ -25,9 +31,14 @@ class SqsPoller extends Poller {
 
     private static final int MAX_RECEIVERS = 5;
     private static final long SHORT_POLL_MS = 100;
+    private static final long LONGEST_RETRY_MS = 5_000;
+
+    /** How long a stopped poller retries its deletes, while its successor waits. */
+    private static final long LAST_DELETE_MS = 30_000;
 
     private final Phaser helpers = new Phaser(1);
     private final AtomicInteger receivers = new AtomicInteger();
+    private final AtomicInteger receiveFailures = new AtomicInteger();
 
     /**
      * Held while a batch fills over its window, so that two threads do not each fill half of one.
@@ -59,7 +70,7 @@ class SqsPoller extends Poller {
     @Override
     void poll() {
         try (SqsClient client = connect()) {
-            final SqsBatch.Queue queue = SqsBatch.Queue.of(client, mapping.source().queue());
+            final SqsQueue queue = new SqsQueue(client, mapping.source().queue());
             // Without the function's limits, the first batch would run alone for however long it
             // takes.
             final long endMs = nowMs() + TimeUnit.SECONDS.toMillis(WAIT_S);
@@ -80,7 +91,7 @@ class SqsPoller extends Poller {
         }
     }
 
-    private synchronized void addThread(final SqsBatch.Queue queue) {
+    private synchronized void addThread(final SqsQueue queue) {
         if (threads < Math.min(ceiling, allowedBatches()) && shared.moreThreads.tryAcquire()) {
             threads++;
             helpers.register();
@@ -88,7 +99,7 @@ class SqsPoller extends Poller {
         }
     }
 
-    private void help(final SqsBatch.Queue queue) {
+    private void help(final SqsQueue queue) {
         try {
             boolean isNeeded = true;
             while (isNeeded) {
@@ -124,8 +135,10 @@ class SqsPoller extends Poller {
     }
 
     /** Returns whether there were any messages. */
-    private boolean handleBatch(final SqsBatch.Queue queue) {
+    private boolean handleBatch(final SqsQueue queue) {
         try (SqsBatch batch = new SqsBatch(queue, mapping.source(), heldBytes)) {
+            // This keeps the function's timeout up to date while the queue is empty.
+            shared.target.capacity(mapping.target());
             final int others = gather(batch);
             final boolean hasAny = batch.size() > 0;
             if (hasAny
@@ -156,8 +169,7 @@ class SqsPoller extends Poller {
             if (!heldBytes.hasRoom()) {
                 pause(SHORT_POLL_MS);
             } else if (!isStopped()) {
-                memory.read(() -> batch.receive(mapping.batching().size(), WAIT_S));
-                onBrokerResponse();
+                receive(batch, WAIT_S);
                 fill(batch);
             }
             return receivers.get() - 1;
@@ -178,13 +190,41 @@ class SqsPoller extends Poller {
                 && !batch.isFull()
                 && heldBytes.hasRoom()
                 && !isStopped()) {
-            final long waitMs = Math.min(endMs - nowMs(), batch.keepInvisible());
+            final long waitMs = Math.min(endMs - nowMs(), batch.keepInvisible(0));
             final int waitS = (int) Math.min(WAIT_S, waitMs / 1_000);
-            if (memory.read(() -> batch.receive(size - batch.size(), waitS)) == 0
-                    && waitMs < 1_000) {
+            if (!receive(batch, waitS) && waitMs < 1_000) {
                 pause(Math.min(waitMs, SHORT_POLL_MS));
             }
         }
+    }
+
+    /**
+     * Returns whether messages have arrived. A failure disturbs neither this batch nor those of
+     * other threads.
+     */
+    private boolean receive(final SqsBatch batch, final int waitS) {
+        final List<SqsMessage> messages;
+        try {
+            messages =
+                    memory.read(
+                            () -> batch.receive(mapping.batching().size() - batch.size(), waitS));
+        } catch (final RuntimeException failure) {
+            if (failure instanceof QueueDoesNotExistException && batch.size() == 0) {
+                // The queue may return with another URL.
+                throw failure;
+            }
+            onBrokerFailure(failure);
+            hold(batch, retryMs(receiveFailures.incrementAndGet()));
+            return false;
+        }
+        receiveFailures.set(0);
+        onBrokerResponse();
+        return !messages.isEmpty();
+    }
+
+    /** Returns the pause after this many failed requests in a row. */
+    private static long retryMs(final int failures) {
+        return Math.min(LONGEST_RETRY_MS, 5L << Math.min(failures, 10));
     }
 
     /**
@@ -192,43 +232,100 @@ class SqsPoller extends Poller {
      * not count towards the queue's redrive policy.
      */
     private boolean run(final SqsBatch batch) {
-        final List<SqsBatch.Held> messages = batch.next();
-        final CompletableFuture<RunResult> call =
-                shared.target.run(mapping.target(), SqsBatch.eventOf(messages));
-        RunResult result = null;
-        while (result == null) {
-            result =
-                    call.copy()
-                            .completeOnTimeout(null, batch.keepInvisible(), TimeUnit.MILLISECONDS)
-                            .join();
+        final FunctionCapacity capacity = shared.target.capacity(mapping.target());
+        final long timeoutMs = capacity == null ? 0 : capacity.timeoutMs();
+        final List<SqsMessage> messages = batch.next(timeoutMs);
+        if (messages.isEmpty()) {
+            return true;
         }
-        final boolean isFinal = result.kind().isRun() || result.kind() == RunResult.Kind.TOO_LARGE;
+        // An extension during the call would overwrite a timeout that the function has set.
+        final RunResult result =
+                await(
+                        shared.target.run(mapping.target(), SqsMessage.eventOf(messages)),
+                        batch,
+                        batch.covers(timeoutMs) ? messages.size() : 0);
+        final boolean isTooLarge = result.kind() == RunResult.Kind.TOO_LARGE;
+        final boolean isFinal = result.kind().isRun() || isTooLarge;
         adapt(isFinal);
-        if (isFinal) {
+        if (isTooLarge && messages.size() > 1) {
+            batch.limit(messages.size() / 2);
+        } else if (isFinal) {
             final BitSet failures =
                     BatchResponse.failures(
                             result,
                             mapping.batching().reportsFailures(),
-                            messages.stream().map(SqsBatch.Held::id).toList(),
+                            messages.stream().map(message -> message.id).toList(),
                             JsonNode::asText);
-            final List<SqsBatch.Held> done = batch.release(messages, failures);
+            final List<SqsMessage> done = batch.leave(messages, failures);
             onResult(
                     done.size(),
                     failures.cardinality(),
                     failures.isEmpty() ? "" : problemOf(result));
-            if (!done.isEmpty()) {
-                settle(() -> batch.delete(done));
-            }
+            delete(batch, done);
         } else {
             onResult(0, 0, problemOf(result));
         }
         return isFinal;
     }
 
+    /**
+     * Waits for a response, and meanwhile keeps all but the first {@code skipped} messages
+     * invisible.
+     */
+    private static <T> T await(
+            final CompletableFuture<T> response, final SqsBatch batch, final int skipped) {
+        while (!response.isDone()) {
+            response.copy()
+                    .completeOnTimeout(null, batch.keepInvisible(skipped), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        return response.join();
+    }
+
+    /**
+     * Deletes messages, and retries each until it is visible again. The thread meanwhile runs
+     * nothing that it could not delete either.
+     */
+    private void delete(final SqsBatch batch, final List<SqsMessage> messages) {
+        final long bytes = messages.stream().mapToLong(message -> message.json.length).sum();
+        heldBytes.add(bytes);
+        try {
+            batch.drop(Set.copyOf(messages)::contains);
+            final Deque<SqsMessage> left = new ArrayDeque<>(messages);
+            final long startMs = nowMs();
+            for (int failures = 0; !left.isEmpty(); ) {
+                final List<SqsMessage> sent = SqsBatch.takeRequest(left);
+                final SqsQueue.Failed failed = batch.queue.delete(sent);
+                onSettled(failed.cause());
+                left.addAll(failed.messages());
+                failures = failed.messages().size() == sent.size() ? failures + 1 : 0;
+                final long untilExtensionMs = batch.keepInvisible(0);
+                if (failures >= SqsBatch.ATTEMPTS) {
+                    final boolean givesUp =
+                            failed.cause() instanceof QueueDoesNotExistException
+                                    || isStopped() && nowMs() - startMs > LAST_DELETE_MS;
+                    left.removeIf(message -> givesUp || batch.untilVisibleMs(message) <= 0);
+                }
+                if (failures > 0 && !left.isEmpty()) {
+                    final long beforeEndMs =
+                            Math.max(SHORT_POLL_MS, batch.untilVisibleMs(left.peek()) / 2);
+                    // Unlike a pause, this does not end when the poller is stopped.
+                    LockSupport.parkNanos(
+                            TimeUnit.MILLISECONDS.toNanos(
+                                    Math.min(
+                                            retryMs(failures),
+                                            Math.min(beforeEndMs, untilExtensionMs))));
+                }
+            }
+        } finally {
+            heldBytes.add(-bytes);
+        }
+    }
+
     private void hold(final SqsBatch batch, final long milliseconds) {
         final long endMs = nowMs() + milliseconds;
         while (nowMs() < endMs && !isStopped()) {
-            pause(Math.min(endMs - nowMs(), batch.keepInvisible()));
+            pause(Math.min(endMs - nowMs(), batch.keepInvisible(0)));
         }
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.events.Broker;
+import io.berth.metrics.HttpServers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -27,7 +28,7 @@ final class FakeQueueServer implements AutoCloseable {
         {"Messages":[{"MessageId":"1","ReceiptHandle":"r","Body":"a","MD5OfBody":"0cc175b9c0f1b6a831c399e269772661"}]}""";
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServers.bind(new InetSocketAddress("127.0.0.1", 0));
 
     FakeQueueServer() throws IOException {
         server.createContext("/", this::respond);

@@ -1,0 +1,76 @@
+package io.berth.events.sources;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.events.Mapping;
+import java.util.List;
+import software.amazon.awssdk.services.sqs.model.Message;
+
+/** One delivery of a message. It belongs to the thread that has received it. */
+final class SqsMessage {
+    final String id;
+    final String receipt;
+
+    /** Null outside a FIFO queue. */
+    final String group;
+
+    /** The record in the event. */
+    final byte[] json;
+
+    /** When its visibility timeout was last started, on the poller's clock. */
+    long hiddenAtMs = Poller.nowMs();
+
+    /** Whether an extension of the timeout is due but has not succeeded. */
+    boolean isOverdue;
+
+    SqsMessage(final Message message, final Mapping.Source source) {
+        id = message.messageId();
+        receipt = message.receiptHandle();
+        group =
+                source.queue().isFifo()
+                        ? message.attributesAsStrings().get("MessageGroupId")
+                        : null;
+        json = recordOf(message, source).toString().getBytes(UTF_8);
+    }
+
+    private static ObjectNode recordOf(final Message message, final Mapping.Source source) {
+        final ObjectNode record =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("messageId", message.messageId())
+                        .put("receiptHandle", message.receiptHandle())
+                        .put("body", message.body());
+        message.attributesAsStrings().forEach(record.putObject("attributes")::put);
+        final ObjectNode attributes = record.putObject("messageAttributes");
+        message.messageAttributes()
+                .forEach(
+                        (name, value) -> {
+                            final ObjectNode attribute = attributes.putObject(name);
+                            if (value.binaryValue() == null) {
+                                attribute.put("stringValue", value.stringValue());
+                            } else {
+                                attribute.put(
+                                        "binaryValue", value.binaryValue().asByteArrayUnsafe());
+                            }
+                            attribute.putArray("stringListValues");
+                            attribute.putArray("binaryListValues");
+                            attribute.put("dataType", value.dataType());
+                        });
+        return record.put(
+                        "md5OfMessageAttributes",
+                        message.messageAttributes().isEmpty()
+                                ? null
+                                : message.md5OfMessageAttributes())
+                .put("md5OfBody", message.md5OfBody())
+                .put("eventSource", "aws:sqs")
+                .put("eventSourceARN", source.address())
+                .put("awsRegion", source.queue().region());
+    }
+
+    static byte[] eventOf(final List<SqsMessage> messages) {
+        return EventJson.join(
+                "{\"Records\":[", messages.stream().map(message -> message.json).toList(), "]}");
+    }
+}
