@@ -16,5 +16,7 @@
     <!-- Requests, log entries and rows: records without a schema compiler, and payloads without Base64. -->
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron.version}</version><optional>true</optional></dependency>
+    <!-- AWS's own matcher, with which a test compares the event filters. -->
+    <dependency><groupId>software.amazon.event.ruler</groupId><artifactId>event-ruler</artifactId><version>2.0.1</version><scope>test</scope></dependency>
   </dependencies>
 </project>
