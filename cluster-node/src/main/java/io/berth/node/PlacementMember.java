@@ -84,6 +84,7 @@ final class PlacementMember implements GroupMember {
         control.route(AuditPage.PATH, new AuditRoute(context));
         control.route(FunctionCapacity.PATH, new CapacityRoute(window));
         control.route(FunctionCapacity.MANIFEST_PATH, new CapacityRoute(window)::serveManifest);
+        control.route(FunctionCapacity.DOCUMENTS_PATH, new CapacityRoute(window)::serveDocuments);
         control.route(ActivityQuery.PATH, new ActivityRoute(window));
         control.route(ProvisionedMemory.PATH, new ProvisionedRoute(window));
         control.route(NodeAccess.LIST_PATH, context.access()::serveList);

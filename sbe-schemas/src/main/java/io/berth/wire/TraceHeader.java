@@ -119,6 +119,12 @@ public final class TraceHeader {
                         Integer.parseInt(lineage.group(3)));
     }
 
+    /** Returns the header of a new trace that continues only the lineage of the given one. */
+    public static TraceHeader lineageOf(final String text) {
+        final Matcher lineage = LINEAGE.matcher(text);
+        return parse(lineage.find() ? lineage.group() : "");
+    }
+
     private static boolean isPrintable(final String field) {
         for (int i = 0; i < field.length(); i++) {
             if (field.charAt(i) < '!' || field.charAt(i) > '~') {
@@ -143,6 +149,11 @@ public final class TraceHeader {
     /** Returns whether the function last entered has already run {@link #MAX_RUNS} times. */
     public boolean isLoop() {
         return repeats >= MAX_RUNS && (mark & MAX_COUNT) == 0;
+    }
+
+    /** Orders headers by the runs of the watched function, and then by the length of the chain. */
+    public int compareRuns(final TraceHeader other) {
+        return repeats == other.repeats ? calls - other.calls : repeats - other.repeats;
     }
 
     /** Returns the header with which the function of the next call is watched from zero. */

@@ -10,7 +10,9 @@ import io.berth.placement.view.ClusterDirectory;
 import io.berth.placement.view.FunctionIds;
 import io.berth.placement.view.FunctionLimits;
 import io.berth.placement.view.FunctionListing;
+import io.berth.schemas.protocol.SandboxKind;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -42,6 +44,21 @@ public final class CapacityRoute implements ControlRoute {
                                 .limitsOf(request.parameter("function"))
                                 .map(FunctionLimits::manifest)
                                 .orElse(""));
+    }
+
+    public void serveDocuments(final ControlRequest request) throws IOException {
+        answer(
+                request,
+                leader ->
+                        versions(leader, request.parameter("tenant"), request.parameter("function"))
+                                .findFirst()
+                                .map(CapacityRoute::digestsOf)
+                                .orElse(List.of("", "")));
+    }
+
+    private static List<String> digestsOf(final FunctionListing.Item version) {
+        return List.of(
+                version.document(), version.kind() == SandboxKind.PROCESS ? version.code() : "");
     }
 
     private void answer(final ControlRequest request, final Function<CallJournal, ?> query)

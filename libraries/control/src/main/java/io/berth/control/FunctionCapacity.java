@@ -26,6 +26,11 @@ public record FunctionCapacity(
     /** Serves the digest of a function's manifest, which is empty if it has none. */
     public static final String MANIFEST_PATH = "/manifest";
 
+    /**
+     * Serves the digests of a function's notes and of a version's manifest. Either may be empty.
+     */
+    public static final String DOCUMENTS_PATH = "/documents";
+
     public static final FunctionCapacity MISSING = new FunctionCapacity(false, 0, 0, 0, 1, 0, 0);
 
     /** Creates the limits of a target whose timeout is unknown. */

@@ -76,13 +76,15 @@ final class MappingChanges {
         final Plan.Resource resource = resourceOf(spec.source(), spec.target());
         final Mapping wanted =
                 new Mapping(
-                        idOf(spec),
-                        spec.target(),
-                        spec.source(),
-                        spec.batching(),
-                        spec.enabled(),
-                        "",
-                        System.currentTimeMillis());
+                                idOf(spec),
+                                spec.target(),
+                                spec.source(),
+                                spec.batching(),
+                                spec.enabled(),
+                                "",
+                                System.currentTimeMillis())
+                        .withFilters(spec.filters());
+        checkFilters(wanted);
         final Mapping now =
                 live.stream().filter(one -> one.id().equals(wanted.id())).findFirst().orElse(null);
         if (now != null) {
@@ -95,6 +97,11 @@ final class MappingChanges {
                                     now.target().qualifiedName(),
                                     wanted.target().qualifiedName())
                             .name("batching", now.batching(), wanted.batching())
+                            .name("filters", now.filters(), wanted.filters())
+                            .name(
+                                    "recursive loops through the queue are now stopped",
+                                    false,
+                                    startsToDetectLoops(now, wanted))
                             .value("enabled", now.enabled(), wanted.enabled()),
                     () ->
                             require(
@@ -122,6 +129,25 @@ final class MappingChanges {
         if (cluster != null && spec.source().kind() == Broker.Kind.SQS) {
             cluster.events.checkQueue(cluster.tenant, spec.source().address());
         }
+    }
+
+    private void checkFilters(final Mapping wanted) {
+        for (final MappingSpec other : plan.wanted.mappings()) {
+            // Only one of the two could exist, and it would discard the records of the other.
+            if (!other.filters().equals(wanted.filters()) && idOf(other).equals(wanted.id())) {
+                throw new IllegalArgumentException(
+                        "it is declared twice with different filters: declare it once, with all patterns");
+            }
+        }
+        if (cluster != null) {
+            cluster.events.sources().checkFilters(wanted);
+        }
+    }
+
+    private boolean startsToDetectLoops(final Mapping now, final Mapping wanted) {
+        return wanted.detectsLoops()
+                && !now.detectsLoops()
+                && cluster.events.sources().level(cluster.tenant) >= wanted.level();
     }
 
     private void delete(final Mapping mapping) {

@@ -1,6 +1,11 @@
 package io.berth.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.events.filter.RecordFilter;
 import io.berth.events.wire.Ranges;
+import io.berth.events.wire.Since;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -9,6 +14,11 @@ import java.util.UUID;
  * to the tenant of its target.
  *
  * @param document what a front end stores for its API. The store does not read it.
+ * @param filters event patterns in JSON. If there are any, the function gets only the records that
+ *     match one.
+ * @param level {@link #FILTER_LEVEL}, or 0 if it was saved by release 0.3 or below that feature
+ *     level. Such a mapping has no filters and stops no recursive loops. As an update, it leaves
+ *     both unchanged.
  */
 public record Mapping(
         UUID id,
@@ -17,7 +27,12 @@ public record Mapping(
         Batching batching,
         boolean enabled,
         String document,
-        long modifiedAtMs) {
+        long modifiedAtMs,
+        @Since(4) List<String> filters,
+        @Since(4) int level) {
+    /** The first feature level with filters and the detection of loops. */
+    public static final int FILTER_LEVEL = 4;
+
     public static final int MAX_PER_TENANT = 200;
     public static final int MAX_MAPPINGS = 500;
 
@@ -25,6 +40,9 @@ public record Mapping(
     public static final int UNLIMITED = -1;
 
     private static final int MAX_DOCUMENT = 32 << 10;
+    private static final int MAX_FILTERS = 10;
+    private static final int MAX_PATTERN = 4_096;
+    private static final int MAX_FILTER_BYTES = 5 * MAX_PATTERN;
 
     /**
      * Where the records come from, which no update can change.
@@ -108,6 +126,21 @@ public record Mapping(
 
     public Mapping {
         Objects.requireNonNull(id, "id");
+        filters = List.copyOf(filters);
+        Ranges.within(
+                "the number of filters", filters.size(), 0, level < FILTER_LEVEL ? 0 : MAX_FILTERS);
+        filters.forEach(
+                pattern ->
+                        Ranges.within(
+                                "the length of a filter pattern",
+                                pattern.length(),
+                                1,
+                                MAX_PATTERN));
+        Ranges.within(
+                "the size of all filter patterns in bytes",
+                String.join("", filters).getBytes(UTF_8).length,
+                0,
+                MAX_FILTER_BYTES);
         Ranges.within(
                 "the length of the tags and other settings", document.length(), 0, MAX_DOCUMENT);
         if (target.isQueue()) {
@@ -126,6 +159,18 @@ public record Mapping(
         }
     }
 
+    /** Creates a mapping as release 0.3 did; see {@link #withFilters}. */
+    public Mapping(
+            final UUID id,
+            final Target target,
+            final Source source,
+            final Batching batching,
+            final boolean enabled,
+            final String document,
+            final long modifiedAtMs) {
+        this(id, target, source, batching, enabled, document, modifiedAtMs, List.of(), 0);
+    }
+
     /**
      * Returns whether both mappings would give one function the same records, or share Kafka's
      * offsets.
@@ -142,6 +187,38 @@ public record Mapping(
     }
 
     public Mapping withDocument(final String other) {
-        return new Mapping(id, target, source, batching, enabled, other, modifiedAtMs);
+        return new Mapping(
+                id, target, source, batching, enabled, other, modifiedAtMs, filters, level);
+    }
+
+    /** Returns the mapping at {@link #FILTER_LEVEL} with these patterns, which may be none. */
+    public Mapping withFilters(final List<String> patterns) {
+        return new Mapping(
+                id,
+                target,
+                source,
+                batching,
+                enabled,
+                document,
+                modifiedAtMs,
+                patterns,
+                FILTER_LEVEL);
+    }
+
+    /** Returns whether it follows the lineage of messages, which only a queue has. */
+    public boolean detectsLoops() {
+        return source.kind == Broker.Kind.SQS && level >= FILTER_LEVEL;
+    }
+
+    /**
+     * Throws {@link IllegalArgumentException} if a pattern is invalid, or a store at this feature
+     * level cannot keep it.
+     */
+    public void checkFilters(final int storeLevel) {
+        new RecordFilter(filters);
+        if (!filters.isEmpty() && storeLevel < FILTER_LEVEL) {
+            throw new IllegalArgumentException(
+                    "filters need feature level 4: an operator must upgrade all event store members and run 'berth policy set --feature-level 4'");
+        }
     }
 }

@@ -54,15 +54,38 @@ public final class SourceClient {
      *     queue.
      */
     public Outcome createMapping(final Mapping mapping) {
+        checkFilters(mapping);
         return store.change(Operation.CREATE_MAPPING, mapping);
     }
 
     /** Replaces a mapping. Returns NOT_FOUND unless the mapping exists, and a new target too. */
     public Outcome updateMapping(final Mapping mapping) {
+        checkFilters(mapping);
         return store.change(Operation.UPDATE_MAPPING, mapping);
     }
 
     public Outcome deleteMapping(final String tenant, final UUID id) {
         return store.change(Operation.DELETE_MAPPING, id, "tenant", tenant);
+    }
+
+    /** Returns the store's feature level to an owner of the tenant. */
+    public int level(final String tenant) {
+        try {
+            return Cbor.read(store.ask(Operation.LEVEL, null, "tenant", tenant), Integer.class);
+        } catch (final IllegalArgumentException olderMember) {
+            // This throws if the key was the real cause.
+            brokers(tenant);
+            return Mapping.FILTER_LEVEL - 1;
+        }
+    }
+
+    /**
+     * Throws {@link IllegalArgumentException} unless the store can apply the filters. Release 0.3
+     * would ignore them.
+     */
+    public void checkFilters(final Mapping mapping) {
+        if (!mapping.filters().isEmpty()) {
+            mapping.checkFilters(level(mapping.target().tenant()));
+        }
     }
 }

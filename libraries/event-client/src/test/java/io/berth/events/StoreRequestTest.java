@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.control.AnyNode;
 import io.berth.control.ControlException;
+import io.berth.events.wire.Operation;
 import io.berth.metrics.HttpServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -87,6 +88,18 @@ class StoreRequestTest {
         assertEquals(
                 Outcome.NOT_ALLOWED,
                 assertThrows(EventStoreException.class, () -> request.send(deadlineNs)).outcome());
+    }
+
+    @Test
+    void shouldRecogniseAMemberThatCannotReportItsLevel() throws IOException {
+        for (final int status : List.of(ControlException.NOT_FOUND, ControlException.REFUSED)) {
+            requestTo(() -> status);
+            final StoreRequest request = new StoreRequest(members, Operation.LEVEL.path(), null);
+            assertEquals(
+                    "a member runs release 0.3",
+                    assertThrows(IllegalArgumentException.class, () -> request.send(deadlineNs))
+                            .getMessage());
+        }
     }
 
     /** Each member responds with the given status, and with its ID as the body. */

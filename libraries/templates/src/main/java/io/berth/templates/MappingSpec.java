@@ -1,7 +1,9 @@
 package io.berth.templates;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.berth.events.Mapping;
 import io.berth.events.Target;
+import java.util.List;
 
 /** An event source mapping. */
 public record MappingSpec(
@@ -9,4 +11,10 @@ public record MappingSpec(
         Target target,
         Mapping.Source source,
         Mapping.Batching batching,
-        boolean enabled) {}
+        boolean enabled,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> filters) {
+    /** A stored release omits the filters if there are none. */
+    public MappingSpec {
+        filters = filters == null ? List.of() : List.copyOf(filters);
+    }
+}

@@ -6,6 +6,7 @@ import io.berth.events.Target;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.DurationConverter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Option;
 
@@ -61,6 +62,13 @@ final class MappingOptions {
             description = "Whether the mapping reads records (initially true).")
     private Boolean enabled;
 
+    @Option(
+            names = "--filter",
+            paramLabel = "PATTERN",
+            description =
+                    "Delivers only records that match this JSON pattern, and discards the others. Repeat it for alternatives; '' removes all filters.")
+    private List<String> filters;
+
     /** Returns the mapping with this target and the given settings. */
     Mapping applyTo(final Mapping base, final Target target) {
         Checks.check(
@@ -78,12 +86,16 @@ final class MappingOptions {
                         Objects.requireNonNullElse(retries, old.maxRetries()),
                         Objects.requireNonNullElse(maxAgeS, old.maxAgeS()));
         return new Mapping(
-                base.id(),
-                target,
-                base.source(),
-                batching,
-                Objects.requireNonNullElse(enabled, base.enabled()),
-                base.document(),
-                System.currentTimeMillis());
+                        base.id(),
+                        target,
+                        base.source(),
+                        batching,
+                        Objects.requireNonNullElse(enabled, base.enabled()),
+                        base.document(),
+                        System.currentTimeMillis())
+                .withFilters(
+                        filters == null
+                                ? base.filters()
+                                : filters.equals(List.of("")) ? List.of() : filters);
     }
 }

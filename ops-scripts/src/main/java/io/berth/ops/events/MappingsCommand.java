@@ -58,6 +58,7 @@ public final class MappingsCommand {
         report.put("maxConcurrency", limit(mapping.batching().maxConcurrency()));
         report.put("retries", limit(mapping.batching().maxRetries()));
         report.put("maxAgeS", limit(mapping.batching().maxAgeS()));
+        report.put("filters", mapping.filters().isEmpty() ? null : mapping.filters());
         report.put("processed", info.processed());
         report.put("failed", info.failed());
         report.put("result", info.result());

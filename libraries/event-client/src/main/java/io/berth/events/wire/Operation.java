@@ -34,7 +34,8 @@ public enum Operation {
     DELETE_MAPPING,
     REPORT_USAGE,
     USAGE,
-    USAGE_GAPS;
+    USAGE_GAPS,
+    LEVEL;
 
     /** The status of a request with an invalid value. */
     public static final int INVALID = 400;

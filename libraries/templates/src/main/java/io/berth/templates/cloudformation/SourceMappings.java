@@ -112,14 +112,26 @@ final class SourceMappings {
 
     private void add(final Property entry, final Callee callee, final Mapping.Source source) {
         final Property properties = entry.get("Properties");
-        if (properties.has("FilterCriteria")) {
-            entry.leaveOut(
-                    "Berth cannot filter records, so the function would get all of them: remove FilterCriteria, and filter in the function",
-                    true);
+        final Target target = callee.target(stack);
+        final List<String> filters;
+        try {
+            filters = filters(properties.get("FilterCriteria"));
+            new Mapping(
+                            new UUID(0, 0),
+                            target,
+                            source,
+                            Mapping.Batching.of(source.kind()),
+                            true,
+                            "",
+                            0)
+                    .withFilters(filters)
+                    .checkFilters(Mapping.FILTER_LEVEL);
+        } catch (final IllegalArgumentException invalid) {
+            // Release 0.3 deployed the rest of such a template.
+            entry.leaveOut(invalid.getMessage(), true);
             return;
         }
         final Mapping.Batching batching = batching(properties, source.kind());
-        final Target target = callee.target(stack);
         if (properties.get("MaximumBatchingWindowInSeconds").peek().isKnown()) {
             // Only a whole mapping checks that its batches suit its source.
             entry.checked(() -> new Mapping(new UUID(0, 0), target, source, batching, true, "", 0));
@@ -130,7 +142,27 @@ final class SourceMappings {
                         target,
                         source,
                         batching,
-                        properties.get("Enabled").bool(true)));
+                        properties.get("Enabled").bool(true),
+                        filters));
+    }
+
+    /** Returns the known patterns. A plan that lacks a value is not deployed. */
+    private static List<String> filters(final Property criteria) {
+        final List<String> patterns = new ArrayList<>();
+        if (!criteria.isPresent()) {
+            return patterns;
+        }
+        for (final Property filter : criteria.get("Filters").items()) {
+            final Value pattern = filter.get("Pattern").use();
+            if (pattern.isKnown() && !filter.isUndecided()) {
+                patterns.add(pattern.node().isScalar() ? pattern.node().text() : "");
+            }
+        }
+        if (patterns.contains("") || !criteria.unused().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "FilterCriteria must have a list of Filters, each with JSON text as its Pattern");
+        }
+        return patterns;
     }
 
     private static Mapping.Batching batching(final Property properties, final Broker.Kind kind) {

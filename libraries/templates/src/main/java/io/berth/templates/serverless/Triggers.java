@@ -139,10 +139,15 @@ final class Triggers {
         return first.isScalar() ? first.text() : "";
     }
 
+    /** The framework writes each pattern as JSON without evaluating it, so a null stays in it. */
     private static Node filters(final Section source) {
         final List<Node> filters =
                 source.needed("filterPatterns").items().stream()
-                        .map(pattern -> Nodes.wrapped("Pattern", json(pattern)))
+                        .map(
+                                pattern ->
+                                        Nodes.wrapped(
+                                                "Pattern",
+                                                Node.text(pattern.position(), pattern.toString())))
                         .toList();
         return filters.isEmpty()
                 ? null

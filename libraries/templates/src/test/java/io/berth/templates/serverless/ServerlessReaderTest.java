@@ -62,7 +62,7 @@ class ServerlessReaderTest {
                 events:
                   - httpApi: '*'
                   - sqs: {arn: '%1$s', batchSize: 20, maximumBatchingWindow: 3, functionResponseType: ReportBatchItemFailures, maximumConcurrency: 4}
-                  - kafka: {bootstrapServers: ['a:9092', 'b:9092'], topic: orders, consumerGroupId: group, enabled: false}
+                  - kafka: {bootstrapServers: ['a:9092', 'b:9092'], topic: orders, consumerGroupId: group, enabled: false, filterPatterns: [value: {a: [null, 1, x]}]}
             layers:
               tools: {path: tools, compatibleRuntimes: [python3.12]}
             resources:
@@ -141,6 +141,9 @@ class ServerlessReaderTest {
     @Test
     void shouldCreateSchedulesAndMappings() {
         final Application application = whole();
+        assertEquals(
+                List.of("{\"value\":{\"a\":[null,1,\"x\"]}}"),
+                application.mappings().get(1).filters());
         assertEquals(
                 List.of(
                         "rate(5 minutes) UTC true ",

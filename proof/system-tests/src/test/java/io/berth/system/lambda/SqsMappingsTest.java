@@ -9,10 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.berth.events.Mapping;
+import io.berth.events.MappingInfo;
 import io.berth.events.sources.SqsClients;
 import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
 import io.berth.testing.ReferenceData;
+import io.berth.wire.TraceHeader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
@@ -33,6 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.Filter;
+import software.amazon.awssdk.services.lambda.model.InvokeRequest;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
@@ -252,16 +257,10 @@ class SqsMappingsTest {
         // A crash between the steps of a change would leave such an outdated copy in the store.
         cluster.store.copyDeadLetter(TENANT, "dead", ARN + "records");
         final String payload = "{\"fail\": \"boom\"}";
-        final String id =
-                sdk.invoke(
-                                call ->
-                                        call.functionName("dead")
-                                                .invocationType("Event")
-                                                .payload(SdkBytes.fromUtf8String(payload)))
-                        .responseMetadata()
-                        .requestId();
+        final String id = invokeAsync(sdk, "dead", payload);
         final Message letter = awaitMessage(letters);
         assertEquals(payload, letter.body());
+        assertTrue(letter.attributesAsStrings().get("AWSTraceHeader").contains("Lineage=2:"));
         assertEquals(
                 Map.of(
                         "RequestID",
@@ -331,6 +330,117 @@ class SqsMappingsTest {
         assertFalse(cluster.berth("mappings list").contains("consumer"));
     }
 
+    private static Mapping storedFor(final String function) {
+        return cluster.store.sources().mappings(TENANT).stream()
+                .map(MappingInfo::mapping)
+                .filter(one -> one.target().function().equals(function))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Mapping asRelease03SendsIt(final Mapping now) {
+        return new Mapping(now.id(), now.target(), now.source(), now.batching(), true, "", 0);
+    }
+
+    @Test
+    void shouldFilterMessagesUntilTheFiltersAreRemoved() throws IOException {
+        final String url = queue("filtered");
+        final Filter filter = Filter.builder().pattern("{\"body\":[{\"prefix\":\"a\"}]}").build();
+        send(url, "a1", "b1");
+        cluster.create("filtered");
+        final LambdaClient sdk = cluster.cell.sdk(cluster.cell.url(0));
+        final String id =
+                sdk.createEventSourceMapping(
+                                create ->
+                                        create.functionName("filtered")
+                                                .eventSourceArn(ARN + "filtered")
+                                                .filterCriteria(all -> all.filters(filter)))
+                        .uuid();
+        final String path = MAPPINGS + '/' + id;
+        awaitEmpty(url);
+        cluster.store.sources().updateMapping(asRelease03SendsIt(storedFor("filtered")));
+        for (final String invalid :
+                List.of(
+                        "{'Filters':[{'Pattern':'null'}]}",
+                        "{'Filters':['a']}",
+                        "{'Pattern':'a'}")) {
+            assertEquals(
+                    400,
+                    cluster.send("PUT", path, "{'FilterCriteria':" + invalid + "}").statusCode());
+        }
+        assertEquals(
+                List.of(filter),
+                sdk.updateEventSourceMapping(update -> update.uuid(id)).filterCriteria().filters());
+
+        cluster.berth("mappings update", id, "--filter", "{\"body\":[\"b2\",\"c\"]}");
+        cluster.cell.await(
+                "the new poller",
+                () -> cluster.berth("mappings show", id).contains("No records processed"));
+        send(url, "b2", "d2");
+        awaitEmpty(url);
+        assertEquals(List.of("a1", "b2"), bodies(cluster.events("filtered")));
+        cluster.berth("mappings update", id, "--filter", "");
+        assertNull(sdk.getEventSourceMapping(get -> get.uuid(id)).filterCriteria());
+    }
+
+    @Test
+    void shouldHoldBackAMessageOfALoopUntilTheFunctionAllowsIt() throws IOException {
+        final String url = queue("looping");
+        final String trace = TraceHeader.start("looping").replaceFirst("0$", "15");
+        sqs.sendMessage(
+                request ->
+                        request.queueUrl(url)
+                                .messageBody("a")
+                                .overrideConfiguration(
+                                        http -> http.putHeader("X-Amzn-Trace-Id", trace)));
+        cluster.create("looping");
+        cluster.awaitState(
+                cluster.map(mapping("looping", "looping", "")),
+                "PROBLEM: A recursive loop was stopped");
+        assertEquals(List.of(), cluster.events("looping"));
+        cluster.berth("functions recursion looping allow");
+        assertEquals(List.of("a"), bodies(cluster.awaitEvents("looping", 1)));
+    }
+
+    @Test
+    void shouldNameWhatChangesForAMappingOfAnEarlierRelease() throws IOException {
+        queue("earlier");
+        final String text =
+                """
+        Transform: AWS::Serverless-2016-10-31
+        Resources:
+          Earlier:
+            Type: AWS::Serverless::Function
+            Properties:
+              FunctionName: earlier
+              Runtime: python3.11
+              Handler: index.handler
+              InlineCode: "def handler(event, context): pass"
+              Events: {In: {Type: SQS, Properties: {Queue: '%searlier', FilterCriteria: {Filters: [Pattern: '{"body": ["a"]}']}}}}
+        """;
+        final Path template = Files.writeString(home.resolve("earlier.yaml"), text.formatted(ARN));
+        cluster.berth("deploy --name earlier", template);
+        final Mapping now = storedFor("earlier");
+        assertEquals(List.of("{\"body\": [\"a\"]}"), now.filters());
+        cluster.store.sources().deleteMapping(TENANT, now.id());
+        cluster.store.sources().createMapping(asRelease03SendsIt(now));
+        final String plan = cluster.berth("deploy --name earlier", template);
+        assertTrue(plan.matches("(?s).*filters.*recursive loops.*"), plan);
+        assertTrue(cluster.berth("deploy --name earlier", template).contains("Nothing changed"));
+    }
+
+    /** Sends an event as the function itself would, and returns its ID. */
+    private static String invokeAsync(
+            final LambdaClient sdk, final String name, final String payload) {
+        final InvokeRequest.Builder call =
+                InvokeRequest.builder().functionName(name).invocationType("Event");
+        call.overrideConfiguration(
+                http -> http.putHeader("X-Amzn-Trace-Id", TraceHeader.start(name)));
+        return sdk.invoke(call.payload(SdkBytes.fromUtf8String(payload)).build())
+                .responseMetadata()
+                .requestId();
+    }
+
     private static Message awaitMessage(final String url) {
         final List<Message> found = new ArrayList<>();
         cluster.cell.await(
@@ -341,7 +451,9 @@ class SqsMappingsTest {
                                                 request ->
                                                         request.queueUrl(url)
                                                                 .waitTimeSeconds(1)
-                                                                .messageAttributeNames("All"))
+                                                                .messageAttributeNames("All")
+                                                                .messageSystemAttributeNamesWithStrings(
+                                                                        "All"))
                                         .messages()));
         return found.get(0);
     }

@@ -86,9 +86,10 @@ final class FunctionCalls implements AutoCloseable {
     }
 
     /** Calls a function with a batch of records, which their broker still has. */
-    CompletableFuture<RunResult> runBatch(final Target target, final byte[] payload) {
+    CompletableFuture<RunResult> runBatch(
+            final Target target, final byte[] payload, final String traceId) {
         final String id = Invocation.newId().toString();
-        return call(id, () -> client.invoke(invocation(target, id, "", payload, null, 0)));
+        return call(id, () -> client.invoke(invocation(target, id, traceId, payload, null, 0)));
     }
 
     private static Invocation invocation(

@@ -66,7 +66,7 @@ final class Leadership implements AutoCloseable {
     record Outside(
             Executor service,
             Capacities capacities,
-            ManifestQueues manifests,
+            FunctionDocuments documents,
             FunctionCalls calls,
             AgreedClock clock,
             LevelWatch levels,
@@ -112,9 +112,15 @@ final class Leadership implements AutoCloseable {
     }
 
     private CompletableFuture<String> queueOf(final Target function) {
-        return outside.manifests
-                .find(function)
+        return outside.documents
+                .deadLetterQueue(function)
                 .thenApplyAsync(arn -> isClosed ? null : arn, outside.service);
+    }
+
+    /** Raises the feature level if it is lower, and returns the level of further entries. */
+    int raiseLevel(final int possible) {
+        log.raiseLevel(possible);
+        return log.level();
     }
 
     AgreedClock clock() {
@@ -280,8 +286,14 @@ final class Leadership implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<RunResult> run(final Target target, final byte[] payload) {
-            return outside.calls.runBatch(target, payload);
+        public CompletableFuture<Boolean> stopsLoops(final Target target) {
+            return outside.documents.stopsLoops(target);
+        }
+
+        @Override
+        public CompletableFuture<RunResult> run(
+                final Target target, final byte[] payload, final String traceId) {
+            return outside.calls.runBatch(target, payload, traceId);
         }
 
         @Override

@@ -61,6 +61,12 @@ final class SourceRoutes {
                                             .map(leader.pollers()::describe)
                                             .toList());
                 });
+        routes.add(
+                Operation.LEVEL,
+                request -> {
+                    ownTenant(request);
+                    return routes.level();
+                });
         routes.add(Operation.CREATE_MAPPING, this::create);
         routes.add(Operation.UPDATE_MAPPING, this::update);
         routes.add(
@@ -93,6 +99,7 @@ final class SourceRoutes {
         final Mapping mapping = body(request, Mapping.class);
         final Mapping.Source source = mapping.source();
         request.requireOwner(mapping.target().tenant());
+        mapping.checkFilters(routes.level());
         if (!routes.mayExist(mapping.target())) {
             return List.of(Outcome.NOT_FOUND);
         }
@@ -115,6 +122,7 @@ final class SourceRoutes {
     private List<Outcome> update(final ControlRequest request) throws IOException {
         final Mapping mapping = body(request, Mapping.class);
         request.requireOwner(mapping.target().tenant());
+        mapping.checkFilters(routes.level());
         final Mapping old =
                 routes.look(leader -> leader.view.mapping(mapping.target().tenant(), mapping.id()));
         // The mapping of a deleted function can still be disabled.
@@ -122,8 +130,12 @@ final class SourceRoutes {
                 old != null
                         && (old.target().equals(mapping.target())
                                 || routes.mayExist(mapping.target()));
-        return isValid
-                ? routes.change(List.of(new Command.PutMapping(mapping, false)))
-                : List.of(Outcome.NOT_FOUND);
+        if (!isValid) {
+            return List.of(Outcome.NOT_FOUND);
+        }
+        // A client of release 0.3 must not remove the filters that it cannot see.
+        final Mapping merged =
+                mapping.level() < old.level() ? mapping.withFilters(old.filters()) : mapping;
+        return routes.change(List.of(new Command.PutMapping(merged, false)));
     }
 }

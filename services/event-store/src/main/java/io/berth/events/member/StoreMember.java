@@ -75,8 +75,8 @@ final class StoreMember implements GroupMember {
                             + "); run 'berth doctor' with this member's settings");
         }
         final Consumer<String> log = context.log();
-        final ManifestQueues manifests =
-                new ManifestQueues(
+        final FunctionDocuments documents =
+                new FunctionDocuments(
                         keys.nodes(),
                         new CodeClient(settings.node().ingress(), keys.access()::identity));
         service =
@@ -87,7 +87,7 @@ final class StoreMember implements GroupMember {
                                         thread,
                                         new Capacities(
                                                 keys.nodes(), () -> thread.execute(() -> {}), log),
-                                        manifests,
+                                        documents,
                                         new FunctionCalls(keys, log),
                                         AgreedClock.of(configuration(), log),
                                         LevelWatch.of(configuration(), keys),

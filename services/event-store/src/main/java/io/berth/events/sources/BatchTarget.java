@@ -15,8 +15,13 @@ public interface BatchTarget {
     /** Returns the function's recent limits, or null while they are being fetched. */
     FunctionCapacity capacity(Target target);
 
-    /** Calls the function once. */
-    CompletableFuture<RunResult> run(Target target, byte[] payload);
+    /** Calls the function once. An empty trace ID starts a new trace. */
+    CompletableFuture<RunResult> run(Target target, byte[] payload, String traceId);
+
+    /**
+     * Returns whether the function's recursive loops must be stopped; false if no node responds.
+     */
+    CompletableFuture<Boolean> stopsLoops(Target target);
 
     /** Keeps a record as a failed event. */
     CompletableFuture<Outcome> keep(Command.KeepFailed record);

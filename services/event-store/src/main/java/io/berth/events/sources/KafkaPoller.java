@@ -220,7 +220,7 @@ class KafkaPoller extends Poller {
                     batch,
                     batch.get(0).isOversized()
                             ? tooLarge()
-                            : shared.target.run(mapping.target(), partition.eventOf(batch)),
+                            : shared.target.run(mapping.target(), partition.eventOf(batch), ""),
                     result -> onCall(partition, batch, result));
         } else {
             giveUp(partition, tooOld, "EventAgeExceeded", "");

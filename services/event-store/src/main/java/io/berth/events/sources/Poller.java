@@ -7,7 +7,9 @@ import io.berth.concurrent.Throttle;
 import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
+import io.berth.events.filter.RecordFilter;
 import io.berth.events.state.RunResult;
+import java.lang.ref.SoftReference;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,12 @@ abstract class Poller {
     private final AtomicLong failed = new AtomicLong();
     private final AtomicInteger settleFailures = new AtomicInteger();
     private final Throttle warnings = new Throttle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+
+    /**
+     * Soft, because the compiled patterns of all tenants can be many times larger than their text.
+     */
+    private volatile SoftReference<RecordFilter> filter = new SoftReference<>(null);
+
     private volatile boolean isAbandoned;
     private volatile String brokerProblem = "";
     private volatile String functionProblem = "";
@@ -119,7 +127,12 @@ abstract class Poller {
     }
 
     private void warn(final Throwable failure, final String problem) {
-        if (!isStopped() && warnings.admits(failure.getClass().getName())) {
+        warn(failure.getClass().getName(), problem);
+    }
+
+    /** Logs a problem, at most once a minute for each kind. */
+    final void warn(final String kind, final String problem) {
+        if (!isStopped() && warnings.admits(kind)) {
             shared.log.accept("warning: " + MappingKey.of(mapping) + ": " + problem);
         }
     }
@@ -128,6 +141,18 @@ abstract class Poller {
     static CompletableFuture<RunResult> tooLarge() {
         return CompletableFuture.completedFuture(
                 RunResult.of(RunResult.Kind.TOO_LARGE, "a record exceeds the payload limit"));
+    }
+
+    /**
+     * Returns whether the function should get a record, which is given as it appears in an event.
+     */
+    final boolean passesFilters(final byte[] record) {
+        RecordFilter compiled = filter.get();
+        if (compiled == null) {
+            compiled = new RecordFilter(mapping.filters());
+            filter = new SoftReference<>(compiled);
+        }
+        return compiled.passes(record);
     }
 
     final void onBrokerResponse() {
@@ -226,7 +251,9 @@ abstract class Poller {
         return !isStopped()
                 && broker.equals(from)
                 && mapping.target().equals(wanted.target())
-                && mapping.batching().equals(wanted.batching());
+                && mapping.batching().equals(wanted.batching())
+                && mapping.filters().equals(wanted.filters())
+                && mapping.detectsLoops() == wanted.detectsLoops();
     }
 
     /** Stops reading. Batches that have been read may still run once. */

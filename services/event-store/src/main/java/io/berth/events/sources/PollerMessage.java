@@ -28,7 +28,9 @@ import java.util.Optional;
     @JsonSubTypes.Type(PollerMessage.Run.class),
     @JsonSubTypes.Type(PollerMessage.Ran.class),
     @JsonSubTypes.Type(PollerMessage.Keep.class),
-    @JsonSubTypes.Type(PollerMessage.Kept.class)
+    @JsonSubTypes.Type(PollerMessage.Kept.class),
+    @JsonSubTypes.Type(PollerMessage.AskLoops.class),
+    @JsonSubTypes.Type(PollerMessage.Loops.class)
 })
 sealed interface PollerMessage {
     /**
@@ -72,11 +74,15 @@ sealed interface PollerMessage {
 
     record Capacity(Target target, FunctionCapacity capacity) implements PollerMessage {}
 
-    record Run(long id, Target target, byte[] payload) implements PollerMessage {}
+    record Run(long id, Target target, byte[] payload, String traceId) implements PollerMessage {}
 
     record Ran(long id, RunResult result) implements PollerMessage {}
 
     record Keep(long id, Command.KeepFailed record) implements PollerMessage {}
 
     record Kept(long id, Outcome outcome) implements PollerMessage {}
+
+    record AskLoops(long id, Target target) implements PollerMessage {}
+
+    record Loops(long id, boolean stopped) implements PollerMessage {}
 }

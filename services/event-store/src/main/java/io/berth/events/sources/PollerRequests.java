@@ -42,6 +42,9 @@ final class PollerRequests {
                                 keptBytes.release(bytes);
                                 link.send(new PollerMessage.Kept(keep.id(), outcome));
                             });
+        } else if (request instanceof PollerMessage.AskLoops ask) {
+            target.stopsLoops(ask.target())
+                    .thenAccept(stops -> link.send(new PollerMessage.Loops(ask.id(), stops)));
         } else if (request instanceof PollerMessage.AskCapacity ask) {
             final FunctionCapacity capacity = target.capacity(ask.target());
             if (capacity != null) {
@@ -58,7 +61,7 @@ final class PollerRequests {
                             RunResult.Kind.NOT_RUN,
                             "the running batches of all mappings fill their memory"));
         }
-        return target.run(run.target(), run.payload())
+        return target.run(run.target(), run.payload(), run.traceId())
                 .whenComplete((result, never) -> eventBytes.release(bytes));
     }
 

@@ -8,6 +8,7 @@ import io.berth.events.dispatch.Dispatcher;
 import io.berth.events.state.Event;
 import io.berth.events.state.QueueMessage;
 import io.berth.events.state.RunResult;
+import io.berth.wire.TraceHeader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.MessageSystemAttributeValue;
 import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 import software.amazon.awssdk.services.sqs.model.SendMessageRequest;
 
@@ -48,8 +50,7 @@ public final class QueueSender implements AutoCloseable {
         }
         return CompletableFuture.completedFuture(broker.get())
                 .thenApplyAsync(
-                        known -> send(known, queue, event.origin().id(), payload),
-                        threads.of(tenant))
+                        known -> send(known, queue, event.origin(), payload), threads.of(tenant))
                 .exceptionally(
                         failure ->
                                 RunResult.of(
@@ -58,7 +59,11 @@ public final class QueueSender implements AutoCloseable {
     }
 
     private RunResult send(
-            final Broker broker, final QueueArn queue, final UUID id, final byte[] payload) {
+            final Broker broker,
+            final QueueArn queue,
+            final Event.Origin origin,
+            final byte[] payload) {
+        final UUID id = origin.id();
         try {
             final QueueMessage message = QueueMessage.read(payload);
             final Map<String, MessageAttributeValue> attributes = new HashMap<>();
@@ -80,6 +85,17 @@ public final class QueueSender implements AutoCloseable {
                             .queueUrl(SqsClients.urlOf(client, queue))
                             .messageBody(message.body())
                             .messageAttributes(attributes);
+            if (!origin.traceId().isEmpty()) {
+                // A loop can lead through a destination's queue.
+                request.messageSystemAttributesWithStrings(
+                        Map.of(
+                                "AWSTraceHeader",
+                                MessageSystemAttributeValue.builder()
+                                        .dataType("String")
+                                        .stringValue(
+                                                TraceHeader.lineageOf(origin.traceId()).toString())
+                                        .build()));
+            }
             client.sendMessage(
                     (queue.isFifo()
                                     ? request.messageGroupId(id.toString())

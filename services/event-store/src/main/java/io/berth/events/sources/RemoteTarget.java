@@ -21,6 +21,7 @@ final class RemoteTarget implements BatchTarget {
     private final AtomicLong ids = new AtomicLong();
     private final Map<Long, CompletableFuture<RunResult>> runs = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<Outcome>> keeps = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<Boolean>> loops = new ConcurrentHashMap<>();
     private final Map<Target, FunctionCapacity> capacities = new ConcurrentHashMap<>();
     private final Map<Target, Long> askedNs = new ConcurrentHashMap<>();
 
@@ -39,10 +40,16 @@ final class RemoteTarget implements BatchTarget {
     }
 
     @Override
-    public CompletableFuture<RunResult> run(final Target target, final byte[] payload) {
+    public CompletableFuture<Boolean> stopsLoops(final Target target) {
+        return ask(loops, id -> new PollerMessage.AskLoops(id, target));
+    }
+
+    @Override
+    public CompletableFuture<RunResult> run(
+            final Target target, final byte[] payload, final String traceId) {
         return payload.length > Poller.MAX_RECORD_BYTES
                 ? Poller.tooLarge()
-                : ask(runs, id -> new PollerMessage.Run(id, target, payload));
+                : ask(runs, id -> new PollerMessage.Run(id, target, payload, traceId));
     }
 
     @Override
@@ -64,6 +71,8 @@ final class RemoteTarget implements BatchTarget {
             runs.remove(ran.id()).complete(ran.result());
         } else if (message instanceof PollerMessage.Kept kept) {
             keeps.remove(kept.id()).complete(kept.outcome());
+        } else if (message instanceof PollerMessage.Loops setting) {
+            loops.remove(setting.id()).complete(setting.stopped());
         } else if (message instanceof PollerMessage.Capacity known) {
             capacities.put(known.target(), known.capacity());
         }

@@ -30,7 +30,7 @@ final class SqsBatch implements AutoCloseable {
 
     final SqsQueue queue;
 
-    private final Mapping.Source source;
+    private final Mapping mapping;
     private final HeldBytes heldBytes;
     private final int visibilityS;
     private final long visibilityMs;
@@ -38,9 +38,9 @@ final class SqsBatch implements AutoCloseable {
     private int mostInEvent = Integer.MAX_VALUE;
     private long extendAtMs;
 
-    SqsBatch(final SqsQueue queue, final Mapping.Source source, final HeldBytes heldBytes) {
+    SqsBatch(final SqsQueue queue, final Mapping mapping, final HeldBytes heldBytes) {
         this.queue = queue;
-        this.source = source;
+        this.mapping = mapping;
         this.heldBytes = heldBytes;
         visibilityS = queue.visibilityS();
         visibilityMs = TimeUnit.SECONDS.toMillis(visibilityS);
@@ -61,7 +61,7 @@ final class SqsBatch implements AutoCloseable {
     List<SqsMessage> receive(final int most, final int waitS) {
         final List<SqsMessage> messages =
                 queue.receive(most, waitS, visibilityS).stream()
-                        .map(message -> new SqsMessage(message, source))
+                        .map(message -> new SqsMessage(message, mapping))
                         .toList();
         extendAtMs = held.isEmpty() ? Poller.nowMs() + visibilityMs / 3 : extendAtMs;
         held.addAll(messages);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.events.Mapping;
+import io.berth.wire.TraceHeader;
 import java.util.List;
 import software.amazon.awssdk.services.sqs.model.Message;
 
@@ -25,7 +26,16 @@ final class SqsMessage {
     /** Whether an extension of the timeout is due but has not succeeded. */
     boolean isOverdue;
 
-    SqsMessage(final Message message, final Mapping.Source source) {
+    /** The chain of calls that has sent it, including the coming call. Null if it is unknown. */
+    private final TraceHeader lineage;
+
+    SqsMessage(final Message message, final Mapping mapping) {
+        final Mapping.Source source = mapping.source();
+        final String trace = message.attributesAsStrings().get("AWSTraceHeader");
+        lineage =
+                trace == null || !mapping.detectsLoops()
+                        ? null
+                        : TraceHeader.lineageOf(trace).enter(mapping.target().function());
         id = message.messageId();
         receipt = message.receiptHandle();
         group =
@@ -72,5 +82,27 @@ final class SqsMessage {
     static byte[] eventOf(final List<SqsMessage> messages) {
         return EventJson.join(
                 "{\"Records\":[", messages.stream().map(message -> message.json).toList(), "]}");
+    }
+
+    boolean isInLoop() {
+        return lineage != null && lineage.isLoop();
+    }
+
+    /**
+     * Returns the trace ID for a batch, or an empty one to start a chain. It continues the shortest
+     * chain, because whatever the call sends inherits it. The longest would grow from batch to
+     * batch even without a loop.
+     */
+    static String traceOf(final List<SqsMessage> messages) {
+        if (messages.stream().anyMatch(message -> message.lineage == null)) {
+            return "";
+        }
+        final TraceHeader shortest =
+                messages.stream()
+                        .map(message -> message.lineage)
+                        .min(TraceHeader::compareRuns)
+                        .orElseThrow();
+        // The other functions in an allowed loop are held to their own settings.
+        return (shortest.isLoop() ? shortest.handOver() : shortest).toString();
     }
 }

@@ -5,6 +5,7 @@ import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.state.RunResult;
+import io.berth.wire.TraceHeader;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -32,6 +33,10 @@ class SqsPoller extends Poller {
     private static final int MAX_RECEIVERS = 5;
     private static final long SHORT_POLL_MS = 100;
     private static final long LONGEST_RETRY_MS = 5_000;
+    private static final String LOOP =
+            "A recursive loop was stopped: the function has run "
+                    + TraceHeader.MAX_RUNS
+                    + " times in one chain of calls. If the loop is intended, run 'berth functions recursion NAME allow'.";
 
     /** How long a stopped poller retries its deletes, while its successor waits. */
     private static final long LAST_DELETE_MS = 30_000;
@@ -136,7 +141,7 @@ class SqsPoller extends Poller {
 
     /** Returns whether there were any messages. */
     private boolean handleBatch(final SqsQueue queue) {
-        try (SqsBatch batch = new SqsBatch(queue, mapping.source(), heldBytes)) {
+        try (SqsBatch batch = new SqsBatch(queue, mapping, heldBytes)) {
             // This keeps the function's timeout up to date while the queue is empty.
             shared.target.capacity(mapping.target());
             final int others = gather(batch);
@@ -219,6 +224,14 @@ class SqsPoller extends Poller {
         }
         receiveFailures.set(0);
         onBrokerResponse();
+        final List<SqsMessage> unwanted =
+                messages.stream().filter(message -> !passesFilters(message.json)).toList();
+        if (isStopped() && !unwanted.isEmpty()) {
+            // The filters may have changed during the poll, so the next poller decides.
+            batch.close();
+        } else if (!unwanted.isEmpty()) {
+            delete(batch, unwanted);
+        }
         return !messages.isEmpty();
     }
 
@@ -234,14 +247,17 @@ class SqsPoller extends Poller {
     private boolean run(final SqsBatch batch) {
         final FunctionCapacity capacity = shared.target.capacity(mapping.target());
         final long timeoutMs = capacity == null ? 0 : capacity.timeoutMs();
-        final List<SqsMessage> messages = batch.next(timeoutMs);
+        final List<SqsMessage> messages = withoutLoops(batch, batch.next(timeoutMs));
         if (messages.isEmpty()) {
             return true;
         }
         // An extension during the call would overwrite a timeout that the function has set.
         final RunResult result =
                 await(
-                        shared.target.run(mapping.target(), SqsMessage.eventOf(messages)),
+                        shared.target.run(
+                                mapping.target(),
+                                SqsMessage.eventOf(messages),
+                                SqsMessage.traceOf(messages)),
                         batch,
                         batch.covers(timeoutMs) ? messages.size() : 0);
         final boolean isTooLarge = result.kind() == RunResult.Kind.TOO_LARGE;
@@ -266,6 +282,23 @@ class SqsPoller extends Poller {
             onResult(0, 0, problemOf(result));
         }
         return isFinal;
+    }
+
+    /**
+     * Leaves the messages of a forbidden loop to the queue's redrive policy, and returns the
+     * others.
+     */
+    private List<SqsMessage> withoutLoops(final SqsBatch batch, final List<SqsMessage> messages) {
+        final BitSet looping = new BitSet();
+        for (int i = 0; i < messages.size(); i++) {
+            looping.set(i, messages.get(i).isInLoop());
+        }
+        if (looping.isEmpty() || !await(shared.target.stopsLoops(mapping.target()), batch, 0)) {
+            return messages;
+        }
+        onResult(0, looping.cardinality(), LOOP);
+        warn("loop", LOOP);
+        return batch.leave(messages, looping);
     }
 
     /**

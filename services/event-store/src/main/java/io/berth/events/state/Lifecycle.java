@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.events.EventState;
 import io.berth.events.InvokeConfig;
+import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.QueueArn;
 import io.berth.events.Target;
@@ -175,7 +176,7 @@ final class Lifecycle {
             intake.add(
                     id,
                     queue.get().target(tenant),
-                    "",
+                    traceForQueue(ended),
                     new QueueMessage(new String(json, UTF_8), Map.of()).toBytes(),
                     0,
                     0);
@@ -202,7 +203,7 @@ final class Lifecycle {
                         tenant,
                         "dead letter " + failed.origin().id() + ' ' + failed.allowance().replays()),
                 queue.target(tenant),
-                "",
+                traceForQueue(failed),
                 QueueMessage.deadLetter(failed, events.payload(failed.number()), result).toBytes(),
                 0,
                 0);
@@ -245,5 +246,10 @@ final class Lifecycle {
                 yield Outcome.OK;
             }
         };
+    }
+
+    /** Returns the trace ID by which a mapping can detect a loop through the queue. */
+    private String traceForQueue(final Event ended) {
+        return rows.level >= Mapping.FILTER_LEVEL ? ended.origin().traceId() : "";
     }
 }

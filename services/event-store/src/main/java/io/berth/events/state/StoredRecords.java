@@ -13,6 +13,7 @@ import io.berth.events.Target;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageRow;
+import io.berth.events.wire.Since;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -298,7 +299,9 @@ final class StoredRecords {
             Mapping.Batching batching,
             boolean enabled,
             String document,
-            long modifiedAtMs) {
+            long modifiedAtMs,
+            @Since(4) List<String> filters,
+            @Since(4) int level) {
         static StoredMapping of(final Mapping value) {
             return new StoredMapping(
                     value.id(),
@@ -307,11 +310,14 @@ final class StoredRecords {
                     value.batching(),
                     value.enabled(),
                     value.document(),
-                    value.modifiedAtMs());
+                    value.modifiedAtMs(),
+                    value.filters(),
+                    value.level());
         }
 
         Mapping open() {
-            return new Mapping(id, target, source, batching, enabled, document, modifiedAtMs);
+            return new Mapping(
+                    id, target, source, batching, enabled, document, modifiedAtMs, filters, level);
         }
     }
 

@@ -107,7 +107,13 @@ class KafkaReconnectTest implements BatchTarget {
     }
 
     @Override
-    public CompletableFuture<RunResult> run(final Target target, final byte[] payload) {
+    public CompletableFuture<Boolean> stopsLoops(final Target target) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public CompletableFuture<RunResult> run(
+            final Target target, final byte[] payload, final String traceId) {
         seen.add("run");
         isBroken = true;
         duringCall.run();

@@ -83,13 +83,7 @@ final class ModelQueue {
             case "GetQueueAttributes" ->
                     response.putObject("Attributes").put("VisibilityTimeout", "" + visibilityS);
             case "ReceiveMessage" -> receive(request, response.putArray("Messages"));
-            case "SendMessage" -> {
-                final String body = request.get("MessageBody").asText();
-                send(
-                        body,
-                        request.at("/MessageSystemAttributes/AWSTraceHeader/StringValue").asText());
-                response.put("MD5OfMessageBody", md5(body));
-            }
+
             default -> {
                 for (final JsonNode entry : request.get("Entries")) {
                     if (!change(

@@ -125,7 +125,13 @@ class PollerSupervisorTest implements BatchTarget {
     }
 
     @Override
-    public CompletableFuture<RunResult> run(final Target target, final byte[] payload) {
+    public CompletableFuture<Boolean> stopsLoops(final Target target) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public CompletableFuture<RunResult> run(
+            final Target target, final byte[] payload, final String traceId) {
         calls.incrementAndGet();
         return CompletableFuture.completedFuture(RunResult.of(RunResult.Kind.SUCCESS, ""));
     }

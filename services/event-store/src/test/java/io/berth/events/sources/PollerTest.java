@@ -236,7 +236,13 @@ class PollerTest implements BatchTarget {
     }
 
     @Override
-    public CompletableFuture<RunResult> run(final Target target, final byte[] payload) {
+    public CompletableFuture<Boolean> stopsLoops(final Target target) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public CompletableFuture<RunResult> run(
+            final Target target, final byte[] payload, final String traceId) {
         seen.add(
                 "run "
                         + Json.objectOf(payload)

@@ -14,7 +14,10 @@ import io.berth.events.sources.QueueProxy.Fault;
 import io.berth.events.state.Command;
 import io.berth.events.state.RunResult;
 import io.berth.json.Json;
+import io.berth.testing.Eventually;
+import io.berth.wire.TraceHeader;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
@@ -23,14 +26,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -53,6 +57,9 @@ class SqsPollerTest implements BatchTarget {
             records -> after(0, SUCCESS);
     private long timeoutMs = 2_000;
     private int concurrency = 1;
+    private boolean stopsLoops = true;
+    private UnaryOperator<Mapping> settings = mapping -> mapping.withFilters(List.of());
+    private volatile String lastTrace;
     private Poller poller;
 
     SqsPollerTest() throws IOException {
@@ -107,6 +114,63 @@ class SqsPollerTest implements BatchTarget {
         awaitEmpty();
         stop();
         assertEquals(2, proxy.count(DELETE));
+    }
+
+    @Test
+    void shouldDeleteWhatMatchesNoFilterAndFillTheBatchWithTheRest() {
+        settings =
+                mapping ->
+                        mapping.withFilters(
+                                List.of("{\"body\":{\"n\":[1]}}", "{\"body\":{\"n\":[4]}}"));
+        fail(DELETE, 1, 1, Fault.ERROR);
+        start(6, 2, 60_000);
+        awaitEmpty();
+        assertEquals(List.of(List.of("1-1", "4-1")), calls());
+    }
+
+    @Test
+    void shouldDeleteNothingByFiltersThatWereReplacedDuringThePoll() {
+        settings = mapping -> mapping.withFilters(List.of("{\"body\":[\"other\"]}"));
+        proxy.faults =
+                (action, number) -> {
+                    if (action.equals(RECEIVE)) {
+                        poller.finish();
+                    }
+                    return Fault.NONE;
+                };
+        start(1, 1, 0);
+        await(poller::hasEnded);
+        assertEquals(List.of(), calls());
+        assertTrue(queue.hiddenMs(0) <= 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 16, 1", "false, false, 20, 0", "true, true, 20, 0"})
+    void shouldStopALoopUnlessItIsAllowedOrItsMappingIsOld(
+            final boolean stops, final boolean isOld, final int runs, final int left) {
+        stopsLoops = stops;
+        settings = isOld ? mapping -> mapping : settings;
+        function =
+                records -> {
+                    if (calls.size() < 20) {
+                        queue.send("again", lastTrace);
+                    }
+                    return after(0, SUCCESS);
+                };
+        start(1, 1, 0);
+        await(() -> queue.size() == 0 || poller.progress().problem().contains("recursive loop"));
+        assertEquals(List.of(runs, left), List.of(calls.size(), queue.size()));
+    }
+
+    @Test
+    void shouldNotBlameAMessageForTheChainsOfOthersInItsBatch() {
+        final String first = TraceHeader.start("f");
+        List.of("15", "14", "0")
+                .forEach(repeats -> queue.send("a", first.replaceFirst("0$", repeats)));
+        start(0, 3, 0);
+        await(() -> queue.size() == 1);
+        assertEquals(List.of(List.of("1-1", "2-1")), calls());
+        assertTrue(lastTrace.endsWith(":1"), lastTrace);
     }
 
     @Test
@@ -277,7 +341,7 @@ class SqsPollerTest implements BatchTarget {
                         true,
                         "",
                         0);
-        poller = new SqsPoller(mapping, proxy.broker(), shared);
+        poller = new SqsPoller(settings.apply(mapping), proxy.broker(), shared);
         poller.startAfter(null);
     }
 
@@ -299,13 +363,10 @@ class SqsPollerTest implements BatchTarget {
     }
 
     private void await(final BooleanSupplier condition) {
-        final long endMs = Poller.nowMs() + 90_000;
-        while (!condition.getAsBoolean()) {
-            assertTrue(
-                    Poller.nowMs() < endMs,
-                    () -> queue.size() + " messages are left: " + poller.progress());
-            LockSupport.parkNanos(5_000_000);
-        }
+        Eventually.await(
+                Duration.ofSeconds(90),
+                () -> queue.size() + " messages are left: " + poller.progress(),
+                condition);
     }
 
     @Override
@@ -314,9 +375,16 @@ class SqsPollerTest implements BatchTarget {
     }
 
     @Override
-    public CompletableFuture<RunResult> run(final Target target, final byte[] payload) {
+    public CompletableFuture<Boolean> stopsLoops(final Target target) {
+        return CompletableFuture.completedFuture(stopsLoops);
+    }
+
+    @Override
+    public CompletableFuture<RunResult> run(
+            final Target target, final byte[] payload, final String traceId) {
         final JsonNode records = Json.objectOf(payload).get("Records");
         calls.add(records.findValuesAsText("receiptHandle"));
+        lastTrace = traceId.isEmpty() ? TraceHeader.start("f") : traceId;
         return function.apply(records);
     }
 

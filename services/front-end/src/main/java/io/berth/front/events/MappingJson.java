@@ -1,5 +1,6 @@
 package io.berth.front.events;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
@@ -44,6 +45,9 @@ final class MappingJson {
     private static final String AGE = "MaximumRecordAgeInSeconds";
     private static final String TUMBLING = "TumblingWindowInSeconds";
     private static final String TAGS = "Tags";
+    private static final String CRITERIA = "FilterCriteria";
+    private static final String FILTERS = "Filters";
+    private static final String PATTERN = "Pattern";
 
     /** In the document: the function as the request named it, which may end in {@code :$LATEST}. */
     private static final String NAMED = "Named";
@@ -124,7 +128,6 @@ final class MappingJson {
             refuseForSource(input, TUMBLING);
         }
         input.refuse(
-                "FilterCriteria",
                 "DestinationConfig",
                 "BisectBatchOnFunctionError",
                 "KMSKeyArn",
@@ -152,13 +155,32 @@ final class MappingJson {
                             : function.name() + ':' + function.qualifier());
         }
         return new Mapping(
-                old.id(),
-                target,
-                old.source(),
-                batchingOf(input, old.batching()),
-                input.has("Enabled") ? input.isTrue("Enabled") : old.enabled(),
-                document.toString(),
-                System.currentTimeMillis());
+                        old.id(),
+                        target,
+                        old.source(),
+                        batchingOf(input, old.batching()),
+                        input.has("Enabled") ? input.isTrue("Enabled") : old.enabled(),
+                        document.toString(),
+                        System.currentTimeMillis())
+                .withFilters(
+                        input.has(CRITERIA) ? patternsOf(input.object(CRITERIA)) : old.filters());
+    }
+
+    /** Tools send unused filters empty. */
+    private static List<String> patternsOf(final Input criteria) {
+        final JsonNode filters = criteria.json().path(FILTERS);
+        final List<String> patterns =
+                filters.valueStream()
+                        .map(filter -> new Input(filter).text(PATTERN, Integer.MAX_VALUE))
+                        .filter(pattern -> pattern != null && !pattern.isEmpty())
+                        .toList();
+        final boolean isUsed =
+                criteria.json().propertyStream().anyMatch(field -> criteria.isSet(field.getKey()));
+        if (isUsed && (!filters.isArray() || patterns.size() < filters.size())) {
+            throw LambdaError.invalidParameter(
+                    "FilterCriteria must have a list of Filters, each with a Pattern.");
+        }
+        return patterns;
     }
 
     private static Mapping.Batching batchingOf(final Input input, final Mapping.Batching old) {
@@ -237,6 +259,12 @@ final class MappingJson {
         }
         if (batching.maxConcurrency() != Mapping.UNLIMITED) {
             json.putObject(SCALING).put(CONCURRENCY, batching.maxConcurrency());
+        }
+        for (final String pattern : mapping.filters()) {
+            json.withObjectProperty(CRITERIA)
+                    .withArrayProperty(FILTERS)
+                    .addObject()
+                    .put(PATTERN, pattern);
         }
         if (!isSqs || !info.problem().isEmpty()) {
             json.put("LastProcessingResult", info.result());
