@@ -51,6 +51,20 @@ class KafkaMappingsTest extends OnKafka {
     }
 
     @Test
+    void shouldSkipRecordsThatMatchNoFilter() throws Exception {
+        create("filtered", 1);
+        for (final String value : List.of("{\"n\":1}", "{\"n\":2}", "not JSON", "{}")) {
+            producer.send(new ProducerRecord<>("filtered", value)).get();
+        }
+        map(
+                "filtered",
+                "TRIM_HORIZON",
+                ",'FilterCriteria':{'Filters':[{'Pattern':'{\\'value\\':{\\'n\\':[2]}}'}]}");
+        awaitCommitted("filtered", 4);
+        assertEquals("1 2", String.join(" ", offsets("filtered")));
+    }
+
+    @Test
     void shouldContinueFromTheFirstFailure() throws Exception {
         create("partial", 1, "fail", "{\"batchItemFailures\":[{}]}", failure("partial", 1));
         send("partial", 0, 5);

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
@@ -86,7 +87,8 @@ final class KafkaPartition {
         this.heldBytes = heldBytes;
     }
 
-    void add(final ConsumerRecord<ByteBuffer, ByteBuffer> record) {
+    /** Holds a record, or skips it if the filter rejects its JSON. */
+    void add(final ConsumerRecord<ByteBuffer, ByteBuffer> record, final Predicate<byte[]> filter) {
         // Base64 takes four bytes for three.
         final boolean isOversized =
                 KafkaPollBudget.bytesOf(record.headers())
@@ -99,8 +101,16 @@ final class KafkaPartition {
                 (isOversized ? positionOf(record.offset(), record.timestamp()) : jsonOf(record))
                         .toString()
                         .getBytes(UTF_8);
-        held.add(new Held(record.offset(), record.timestamp(), Poller.nowMs(), text, isOversized));
-        count(text.length);
+        if (isOversized || filter.test(text)) {
+            held.add(
+                    new Held(
+                            record.offset(),
+                            record.timestamp(),
+                            Poller.nowMs(),
+                            text,
+                            isOversized));
+            count(text.length);
+        }
         next = record.offset() + 1;
     }
 

@@ -210,7 +210,10 @@ final class KafkaReader implements AutoCloseable {
             reset(gone);
             return false;
         }
-        records.partitions().forEach(id -> records.records(id).forEach(partitions.get(id)::add));
+        for (final TopicPartition id : records.partitions()) {
+            records.records(id)
+                    .forEach(record -> partitions.get(id).add(record, poller::passesFilters));
+        }
         // The markers of transactions and aborted records also have offsets.
         records.nextOffsets().forEach((id, next) -> partitions.get(id).next = next.offset());
         if (records.isEmpty() && records.nextOffsets().isEmpty()) {

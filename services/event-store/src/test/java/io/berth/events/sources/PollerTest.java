@@ -108,6 +108,19 @@ class PollerTest implements BatchTarget {
     }
 
     @Test
+    void shouldCommitFilteredRecordsButNotPastOneThatHasToRun() throws InterruptedException {
+        results.add(THROTTLED);
+        pollTopic(0, "{\"offset\":[1]}");
+        expect("commit 1", "run [1]", "run [1]", "commit 3");
+    }
+
+    @Test
+    void shouldCommitWithoutACallIfNoRecordMatches() throws InterruptedException {
+        pollTopic(0, "{\"offset\":[7]}");
+        expect("commit 3");
+    }
+
+    @Test
     void shouldNotCountAThrottleAsARetry() throws InterruptedException {
         results.add(THROTTLED);
         pollTopic(0);
@@ -185,7 +198,7 @@ class PollerTest implements BatchTarget {
         poller.startAfter(null);
     }
 
-    private void pollTopic(final int retries) {
+    private void pollTopic(final int retries, final String... filters) {
         final MockConsumer<ByteBuffer, ByteBuffer> topic =
                 new MockConsumer<>("earliest") {
                     @Override
@@ -213,13 +226,14 @@ class PollerTest implements BatchTarget {
         poller =
                 new KafkaPoller(
                         mappingOf(
-                                new Mapping.Source(
-                                        Broker.Kind.KAFKA,
-                                        "127.0.0.1:9",
-                                        "orders",
-                                        "group",
-                                        Mapping.Source.OLDEST),
-                                retries),
+                                        new Mapping.Source(
+                                                Broker.Kind.KAFKA,
+                                                "127.0.0.1:9",
+                                                "orders",
+                                                "group",
+                                                Mapping.Source.OLDEST),
+                                        retries)
+                                .withFilters(List.of(filters)),
                         null,
                         shared) {
                     @Override
