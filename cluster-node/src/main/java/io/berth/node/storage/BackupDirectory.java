@@ -2,6 +2,7 @@ package io.berth.node.storage;
 
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
+import io.berth.storage.DurableFiles;
 import io.berth.storage.PrivateFiles;
 import java.io.EOFException;
 import java.io.IOException;
@@ -36,6 +37,10 @@ public final class BackupDirectory implements SnapshotBackup.Target, AutoCloseab
         made.add(Files.createFile(file));
         try (OutputStream out = Files.newOutputStream(file)) {
             content.writeTo(out);
+        }
+        if (CHECKPOINT.matcher(name).matches()) {
+            // Writing back a whole backlog at the end would stall the syncs of the Raft log.
+            DurableFiles.sync(file);
         }
     }
 

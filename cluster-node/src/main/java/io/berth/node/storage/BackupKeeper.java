@@ -13,11 +13,10 @@ import io.berth.transport.ProcessClock;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Writes automatic backups. The leader ensures one snapshot per interval, and every node copies its
@@ -36,6 +35,7 @@ public final class BackupKeeper implements AutoCloseable {
     private final BackupSettings settings;
     private final NodeStorage storage;
     private final Runnable beforeBackup;
+    private final LongSupplier neededBytes;
     private final Consumer<String> log;
     private final BackgroundThread thread;
 
@@ -51,6 +51,7 @@ public final class BackupKeeper implements AutoCloseable {
         configuration = ctx.configuration();
         settings = configuration.backup();
         storage = ctx.storage();
+        neededBytes = ctx::neededBytes;
         log = ctx.log();
         thread = new BackgroundThread("berth-backup-" + configuration.nodeId(), JOIN_MS, this::run);
     }
@@ -117,7 +118,7 @@ public final class BackupKeeper implements AutoCloseable {
         final long free = DiskSpace.free(settings.directory());
         final long wanted =
                 backup.bytes()
-                        + copiedBytes(backup)
+                        + spaceForFixedFiles(backup)
                         + 2
                                 * Math.max(
                                         configuration.lowStorageBytes(),
@@ -133,16 +134,18 @@ public final class BackupKeeper implements AutoCloseable {
     }
 
     /**
-     * Returns the bytes of code and checkpoint to copy, or 0 on the node's own disk, where they are
-     * linked.
+     * On the node's own disk, code is linked, and the copy of a checkpoint must leave the space
+     * that the member needs to accept events.
      */
-    private long copiedBytes(final SnapshotBackup backup) throws IOException {
-        final List<Path> files = backup.fixedFiles();
-        return files.isEmpty()
-                        || Files.getFileStore(configuration.nodeDir())
-                                .equals(Files.getFileStore(settings.directory()))
-                ? 0
-                : files.stream().mapToLong(file -> file.toFile().length()).sum();
+    private long spaceForFixedFiles(final SnapshotBackup backup) throws IOException {
+        final long bytes =
+                backup.fixedFiles().stream().mapToLong(file -> file.toFile().length()).sum();
+        if (bytes == 0
+                || !Files.getFileStore(configuration.nodeDir())
+                        .equals(Files.getFileStore(settings.directory()))) {
+            return bytes;
+        }
+        return backup.hasCheckpoints() ? bytes + neededBytes.getAsLong() : 0;
     }
 
     private void fail(final String reason) {

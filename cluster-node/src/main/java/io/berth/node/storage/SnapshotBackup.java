@@ -8,6 +8,7 @@ import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingState;
 import io.aeron.cluster.RecordingLog;
 import io.berth.code.CodeStore;
+import io.berth.code.FileTrees;
 import io.berth.node.disk.ArchiveCatalog;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -44,6 +45,7 @@ public final class SnapshotBackup {
     private static final long END_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long LOOK_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final String SCRATCH = ".backup-";
     private static final int ENTRY_HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
     private static final int VERSION = RecordingDescriptorDecoder.SCHEMA_VERSION;
 
@@ -105,6 +107,15 @@ public final class SnapshotBackup {
         }
     }
 
+    /** Deletes the links that an interrupted backup has left in a member's directory. */
+    public static void deleteScratch(final Path nodeDir) throws IOException {
+        for (final Path path : FileTrees.list(nodeDir)) {
+            if (path.getFileName().toString().startsWith(SCRATCH)) {
+                FileTrees.delete(path);
+            }
+        }
+    }
+
     /** Returns the snapshot's cluster time, which is the same on all nodes. */
     Instant time() {
         return Instant.ofEpochSecond(TimeUnit.NANOSECONDS.toSeconds(parts.get(0).timestamp));
@@ -148,7 +159,7 @@ public final class SnapshotBackup {
                 .toList();
     }
 
-    private boolean hasCheckpoints() {
+    boolean hasCheckpoints() {
         return Files.isDirectory(nodeDir.resolve(Checkpoints.DIRECTORY));
     }
 
@@ -158,15 +169,17 @@ public final class SnapshotBackup {
             return writeCode(target);
         }
         // Links keep the files while they are copied, as a busy member soon purges the checkpoint.
-        final Path held = Files.createTempDirectory(nodeDir, "backup-");
+        final Path held = Files.createTempDirectory(nodeDir, SCRATCH);
         try {
             final List<Path> files = fixedFiles();
             for (final Path file : files) {
                 Files.createLink(held.resolve(file.getFileName()), file);
             }
             for (final Path file : files) {
-                target.putFixed(
-                        nodeDir.relativize(file).toString(), held.resolve(file.getFileName()));
+                // A link would share any damage, and keep a backlog's space after it has run.
+                target.put(
+                        nodeDir.relativize(file).toString(),
+                        out -> Files.copy(held.resolve(file.getFileName()), out));
             }
             return Checkpoint.read(held).bytes();
         } finally {
@@ -265,7 +278,7 @@ public final class SnapshotBackup {
 
     /** Returns a recording.log with the snapshot and its term, built in a temporary file. */
     private byte[] recordingLog() throws IOException {
-        final Path scratch = Files.createTempDirectory(nodeDir, "backup-");
+        final Path scratch = Files.createTempDirectory(nodeDir, SCRATCH);
         try (RecordingLog log = new RecordingLog(scratch.toFile(), true)) {
             final RecordingLog.Entry first = parts.get(0);
             log.appendTerm(

@@ -143,7 +143,8 @@ public final class StorageKeeper implements AutoCloseable {
                 && freeBytes >= rules.wantedForSnapshot(snapshotBytes)
                 && rules.isSnapshotDue(
                         ctx.storage().policy(),
-                        level,
+                        // A service that refuses work adds no log, so no other rule would free it.
+                        freeBytes < ctx.neededBytes() ? Level.LOW : level,
                         freeBytes,
                         snapshots,
                         position,

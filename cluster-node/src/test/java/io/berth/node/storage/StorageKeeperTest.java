@@ -112,6 +112,59 @@ class StorageKeeperTest {
         }
     }
 
+    @Test
+    void shouldFreeTheLogAndCopyNoCheckpointWhileTheServiceLacksSpace(@TempDir final Path dir)
+            throws Exception {
+        final TestCluster cell = new TestCluster(dir, 1);
+        final Path aeronDir = cell.configuration(0).aeronDir();
+        final Path nodeDir = cell.configuration(0).nodeDir();
+        final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
+        final UnsafeBuffer garbage = new UnsafeBuffer(new byte[1_000]);
+        final GroupContext context =
+                new PlacementContext(cell.configuration(0))
+                        .heartFactory(CountingHeart.factory(heart -> {}))
+                        .log(log::add)
+                        .snapshotPauseNs(0)
+                        .keepsStorage(false);
+        try (GroupHost node = GroupHost.launch(context);
+                TestClient client =
+                        new TestClient(
+                                cell,
+                                aeronDir.resolveSibling(aeronDir.getFileName() + "-client"))) {
+            while (NodeOperations.readStatus(aeronDir).commitPosition() < 3 * MB) {
+                for (int i = 0; i < 100; i++) {
+                    client.send(garbage, garbage.capacity());
+                }
+            }
+            context.keepsStorage(true).serviceNeeds(Long.MAX_VALUE / 4);
+
+            try (StorageKeeper keeper = StorageKeeper.startFor(context)) {
+                TestCluster.await(
+                        30,
+                        () -> "two snapshots",
+                        client::poll,
+                        () -> NodeOperations.snapshotCount(aeronDir) >= 2);
+            }
+
+            Checkpoints.install(
+                    new Checkpoint(Files.createDirectory(dir.resolve("draft")), List.of()),
+                    nodeDir,
+                    NodeLog.snapshots(nodeDir.resolve("cluster")).get(0));
+            try (BackupKeeper keeper = BackupKeeper.startFor(context, () -> {})) {
+                TestCluster.await(
+                        30,
+                        () -> "the backup to be refused: " + log,
+                        client::poll,
+                        () ->
+                                log.stream()
+                                        .anyMatch(
+                                                line ->
+                                                        line.matches(
+                                                                "warning: no backup .* MiB are needed")));
+            }
+        }
+    }
+
     /** That every node has taken. */
     private static long snapshots(final TestCluster cell) {
         return IntStream.range(0, NODES)
