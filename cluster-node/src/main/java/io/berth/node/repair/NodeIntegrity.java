@@ -53,7 +53,7 @@ public final class NodeIntegrity implements AutoCloseable {
 
     /** Reports damage that keeps the service from working, so that the member fetches a copy. */
     public void onDamage(final String reason) {
-        repair.request(reason);
+        repair.requestAfterStop(reason);
     }
 
     /** Adds one route that needs a key, and one that does not. */

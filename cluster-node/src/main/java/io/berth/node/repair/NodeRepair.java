@@ -66,11 +66,32 @@ public final class NodeRepair {
     }
 
     /** Restarts the node to fetch its data again. A single node only raises the alarm. */
-    synchronized void request(final String reason) {
+    void request(final String reason) {
+        // No backup can be taken of a damaged checkpoint.
+        final boolean isCheckpoint =
+                reason.startsWith(
+                        configuration.nodeDir().resolve(Checkpoints.DIRECTORY).toString());
+        request(
+                reason,
+                isCheckpoint
+                        ? "check the disk. The member replaces a .blob file by itself; otherwise "
+                                + restoreAdvice(configuration)
+                        : "take a backup while the node runs, check the disk, and restore the backup");
+    }
+
+    /** Does the same for damage that has stopped the service. */
+    void requestAfterStop(final String reason) {
+        request(reason, "check the disk, and " + restoreAdvice(configuration));
+    }
+
+    private static String restoreAdvice(final NodeConfiguration configuration) {
+        return "run 'berth cluster restore' with the newest backup in "
+                + configuration.backup().directory();
+    }
+
+    private synchronized void request(final String reason, final String remedyIfAlone) {
         if (configuration.members().size() == 1) {
-            alarm(
-                    reason,
-                    "take a backup while the node runs, check the disk, and restore the backup");
+            alarm(reason, remedyIfAlone);
             return;
         }
         storage.damage(reason);
@@ -128,9 +149,7 @@ public final class NodeRepair {
     private static NodeStartException withoutCopy(
             final NodeConfiguration configuration, final String reason) {
         return NodeStartException.badEnvironment(
-                reason
-                        + "; no other node has a copy, so run 'berth cluster restore' with the newest backup in "
-                        + configuration.backup().directory());
+                reason + "; no other node has a copy, so " + restoreAdvice(configuration));
     }
 
     /** Marks the node as damaged, and deletes the data that an earlier repair set aside. */

@@ -65,7 +65,8 @@ public final class EventsCommand {
             }
             final Optional<byte[]> bytes = store().payload(tenant(), id);
             if (bytes.isEmpty()) {
-                throw new Failure("the event is done or cancelled, so its payload is deleted");
+                throw new Failure(
+                        "the payload is deleted, because the event is done or cancelled, or because it was damaged on disk");
             }
             out.writeBytes(bytes.get());
             Checks.resultWritten(out);

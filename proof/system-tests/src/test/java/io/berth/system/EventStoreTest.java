@@ -1,5 +1,6 @@
 package io.berth.system;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,7 +23,9 @@ import io.berth.events.StoreLimits;
 import io.berth.events.Target;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageRow;
+import io.berth.node.control.LocalControl;
 import io.berth.node.repair.NodeRepair;
+import io.berth.node.storage.BackupChecksums;
 import io.berth.node.storage.Checkpoints;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
@@ -36,7 +39,10 @@ import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyOrder;
+import io.berth.worker.sandbox.SyntheticPayload;
+import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -49,6 +55,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -239,8 +247,141 @@ class EventStoreTest {
                         .accepted());
     }
 
+    /** Returns the payload files in a member's state and checkpoints. */
+    private static List<File> payloadFiles(final LocalProcess member) {
+        final Path data = NodeFiles.data(member);
+        return Stream.concat(
+                        Stream.of(data.resolve("state").toFile()),
+                        filesIn(data.resolve(Checkpoints.DIRECTORY).toFile()))
+                .flatMap(EventStoreTest::filesIn)
+                .filter(file -> file.getName().endsWith(".blob"))
+                .toList();
+    }
+
+    private static Stream<File> filesIn(final File directory) {
+        return Stream.ofNullable(directory.listFiles()).flatMap(Stream::of);
+    }
+
+    private static long payloadFileMb(final LocalProcess member) {
+        return payloadFiles(member).stream()
+                        .collect(Collectors.toMap(File::getName, File::length, Math::max))
+                        .values()
+                        .stream()
+                        .mapToLong(Long::longValue)
+                        .sum()
+                >> 20;
+    }
+
+    /** Submits an event whose payload occurs nowhere else. */
+    private static NewEvent submitUnique() {
+        final NewEvent event =
+                event(
+                        "f",
+                        ("\0".repeat(Long.BYTES) + SyntheticPayload.ECHO + UUID.randomUUID())
+                                .getBytes(UTF_8));
+        assertEquals(Outcome.OK, store.submit(event).join());
+        return event;
+    }
+
+    /** Changes one byte of a payload on a member's disk, and returns the name of its file. */
+    private static String damage(final LocalProcess member, final NewEvent event)
+            throws IOException {
+        for (final File file : payloadFiles(member)) {
+            final int at =
+                    Files.readString(file.toPath(), ISO_8859_1)
+                            .indexOf(new String(event.payload(), ISO_8859_1));
+            if (at >= 0) {
+                try (RandomAccessFile open = new RandomAccessFile(file, "rw")) {
+                    open.seek(at);
+                    open.write('1');
+                }
+                return file.getName();
+            }
+        }
+        throw new AssertionError("no file holds the payload");
+    }
+
+    private static String awaitCondition(final NewEvent event) {
+        final Supplier<String> condition =
+                () -> store.find("shop", event.id()).orElseThrow().condition();
+        harness.await("the event to end", () -> !condition.get().isEmpty());
+        return condition.get();
+    }
+
+    @Test
+    @Order(1)
+    void shouldFreeTheDiskOfEveryMemberAfterABacklog() {
+        final List<NewEvent> backlog =
+                Stream.generate(() -> event("waits", new byte[NewEvent.MAX_PAYLOAD]))
+                        .limit(36)
+                        .toList();
+        backlog.forEach(event -> assertEquals(Outcome.OK, store.submit(event).join()));
+        members.snapshot();
+        harness.await(
+                "all members to store the backlog",
+                () -> members.all().stream().allMatch(member -> payloadFileMb(member) >= 36));
+
+        final LocalProcess leader = members.leader();
+        final LocalProcess late = members.all().get((members.all().indexOf(leader) + 1) % 3);
+        members.kill(List.of(late));
+
+        store.cancel("shop", backlog.stream().map(NewEvent::id).toList());
+
+        harness.await("the leader to free its disk", () -> payloadFileMb(leader) < 32);
+        // The leader needs no more snapshots, so this follower has to ask for them.
+        members.startAll();
+        harness.await(
+                "all members to free their disks",
+                () -> members.all().stream().allMatch(member -> payloadFileMb(member) < 32));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 2)
+    void shouldRunAnEventWhosePayloadIsDamagedOnOneOfThreeMembers() throws IOException {
+        store.pause("shop", "f", true);
+        final NewEvent event = submitUnique();
+        members.snapshot();
+        final LocalProcess leader = members.leader();
+        damage(leader, event);
+
+        store.pause("shop", "f", false);
+
+        assertEquals("Success", awaitCondition(event));
+        harness.await(
+                "the member to repair itself",
+                () -> NodeRepair.lastRepairS(NodeFiles.data(leader)) > 0);
+        members.startAll();
+    }
+
     @Test
     @Order(Integer.MAX_VALUE)
+    void shouldFailOnlyTheDamagedEventOfASingleMemberAndKeepItsBackupsIntact() throws IOException {
+        resizeToOneMember();
+        final LocalProcess member = members.leader();
+        final LocalControl control =
+                new LocalControl("store", 0, NodeFiles.data(member), member.aeronDirectory());
+        store.pause("shop", "f", true);
+        final NewEvent lost = submitUnique();
+        final NewEvent intact = submitUnique();
+        members.snapshot();
+        control.backup(home.resolve("before"));
+        final String damaged = damage(member, lost);
+
+        store.pause("shop", "f", false);
+
+        assertEquals(
+                List.of("PayloadDamaged", "Success"),
+                List.of(awaitCondition(lost), awaitCondition(intact)));
+        assertTrue(BackupChecksums.verifyState(home.resolve("before")));
+        harness.await(
+                "the damaged file to be replaced",
+                () -> payloadFiles(member).stream().map(File::getName).noneMatch(damaged::equals));
+        control.backup(home.resolve("after"));
+        assertTrue(BackupChecksums.verifyState(home.resolve("after")));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
     void shouldRepairADamagedCheckpointAndKeepEventsThroughAResize() throws IOException {
         final NewEvent event = event("waits", "kept".repeat(1_000).getBytes(UTF_8));
         assertEquals(Outcome.OK, store.submit(event).join());
@@ -256,11 +397,15 @@ class EventStoreTest {
         assertTrue(
                 Files.isDirectory(
                         data.resolve(NodeRepair.SET_ASIDE).resolve(Checkpoints.DIRECTORY)));
+        resizeToOneMember();
+        assertArrayEquals(event.payload(), store.payload("shop", event.id()).orElseThrow());
+    }
+
+    private static void resizeToOneMember() {
         final Said said =
                 Said.run(
                         "cluster resize --nodes 3 --event-members 1 --dir",
                         harness.cluster().directory());
         assertEquals(0, said.code(), said::toString);
-        assertArrayEquals(event.payload(), store.payload("shop", event.id()).orElseThrow());
     }
 }

@@ -16,6 +16,7 @@ public interface Callees {
      * later attempt takes the result of an earlier one, or bars it before it runs itself.
      *
      * @param event its row before the Begin or Resume.
+     * @param payload null if it was lost to damage, in which case the call fails without a run.
      */
     void call(Event event, int begin, int attempt, byte[] payload, Consumer<RunResult> ended);
 }

@@ -190,7 +190,7 @@ public final class Dispatcher {
         call.lane.beginning.remove(call.event.number());
         // The payload is gone if this member has already applied a later leader's End.
         final byte[] payload = outcome == Outcome.OK ? view.payload(call.event) : null;
-        if (payload == null) {
+        if (outcome != Outcome.OK || payload == null && !view.isRunning(call.event)) {
             call.lane.reset();
             count(call, -1);
         } else {

@@ -238,6 +238,15 @@ final class Leadership implements AutoCloseable {
                 final int attempt,
                 final byte[] payload,
                 final Consumer<RunResult> ended) {
+            if (payload == null) {
+                outside.service.execute(
+                        () ->
+                                onResult(
+                                        event,
+                                        RunResult.ofLostPayload(view.header().level()),
+                                        ended));
+                return;
+            }
             // Only the wall clock covers an outage, and only the store's time is safe from a clock
             // step.
             final long sinceBeginMs =

@@ -40,6 +40,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.LangUtil;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -64,6 +65,7 @@ final class StoreService implements HostedService {
     private volatile boolean leads;
     private Cluster cluster;
     private StateFiles files;
+    private PayloadKeeper payloads;
     private Counter level;
     private EventMachine machine;
     private Leadership leadership;
@@ -152,6 +154,12 @@ final class StoreService implements HostedService {
         } catch (final IOException | RuntimeException failure) {
             throw stop(failure);
         }
+        payloads =
+                new PayloadKeeper(
+                        context,
+                        files.reclaimer(),
+                        failure -> execute(() -> LangUtil.rethrowUnchecked(failure)));
+        payloads.start();
         addCounter(ServiceCounters.Kind.NEWEST_FEATURE_LEVEL).set(StoredFormat.NEWEST_LEVEL);
         level = addCounter(ServiceCounters.Kind.FEATURE_LEVEL);
         publishLevel();
@@ -254,7 +262,7 @@ final class StoreService implements HostedService {
     public void onTerminate(final Cluster running) {
         resign();
         machine = null;
-        CloseHelper.quietClose(files);
+        CloseHelper.quietCloseAll(payloads, files);
     }
 
     @Override

@@ -1,13 +1,18 @@
 package io.berth.events.rocks;
 
+import io.berth.events.state.Keys;
 import io.berth.events.state.SortedStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -18,6 +23,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
@@ -34,7 +40,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * The sorted keys in RocksDB. Its write-ahead log is off, because the Raft log has that role: the
- * directory is of no use after a stop, except through a checkpoint. Single-threaded.
+ * directory is of no use after a stop, except through a checkpoint. Thread-safe until it is closed.
  *
  * <p>Each large table has its own column family. Most of them grow at one end only, so their files
  * do not overlap, and a growing backlog causes almost no compaction.
@@ -52,6 +58,7 @@ public final class RocksStore implements SortedStore, AutoCloseable {
     private final RocksDB db;
     private final WriteOptions withoutLog;
     private final WriteBatch batch;
+    private volatile Consumer<String> onLoss;
 
     /** Opens or creates the database in a directory. {@link #loadLibrary} must have been called. */
     public RocksStore(final Path directory) {
@@ -134,10 +141,10 @@ public final class RocksStore implements SortedStore, AutoCloseable {
                                 TablePropertiesCollectorFactory
                                         .NewCompactOnDeletionCollectorFactory(10_000, 9_000, 0))));
         if (table == PAYLOADS) {
-            options.setEnableBlobFiles(true)
-                    .setMinBlobSize(256)
-                    .setEnableBlobGarbageCollection(true)
-                    .setBlobGarbageCollectionForceThreshold(0.8);
+            // Each blob has its own checksum, so damage stays within one payload. RocksDB's garbage
+            // collection is off, because one damaged blob would make it refuse all writes. The
+            // Reclaimer has that role.
+            options.setEnableBlobFiles(true).setMinBlobSize(1);
         }
         return own(new ColumnFamilyOptions(options));
     }
@@ -155,9 +162,24 @@ public final class RocksStore implements SortedStore, AutoCloseable {
     public byte[] get(final byte[] key) {
         try {
             return db.get(familyOf(key), key);
-        } catch (final RocksDBException failure) {
-            throw new StoreFailure(failure);
+        } catch (final RocksDBException cause) {
+            final StoreFailure failure = new StoreFailure(cause);
+            // A damaged table holds the keys of other payloads too, and cannot be compacted.
+            if (onLoss == null
+                    || key[0] != PAYLOADS
+                    || !failure.isDamage()
+                    || cause.getMessage().contains(".sst")) {
+                throw failure;
+            }
+            write(Collections.singletonMap(key, null));
+            onLoss.accept(cause.getMessage());
+            return null;
         }
+    }
+
+    /** From now on, a read deletes a damaged payload instead of failing, and reports the reason. */
+    void dropDamagedPayloads(final Consumer<String> listener) {
+        onLoss = listener;
     }
 
     @Override
@@ -181,7 +203,7 @@ public final class RocksStore implements SortedStore, AutoCloseable {
     }
 
     @Override
-    public void write(final Map<byte[], byte[]> changes) {
+    public synchronized void write(final Map<byte[], byte[]> changes) {
         try {
             batch.clear();
             for (final Map.Entry<byte[], byte[]> change : changes.entrySet()) {
@@ -189,8 +211,7 @@ public final class RocksStore implements SortedStore, AutoCloseable {
                 if (change.getValue() != null) {
                     batch.put(familyOf(key), key, change.getValue());
                 } else if (key[0] == PAYLOADS) {
-                    // A payload is written once. If it is still in memory, this leaves no trace of
-                    // it.
+                    // A payload is never overwritten. If it is still in memory, no trace remains.
                     batch.singleDelete(familyOf(key), key);
                 } else {
                     batch.delete(familyOf(key), key);
@@ -200,6 +221,87 @@ public final class RocksStore implements SortedStore, AutoCloseable {
         } catch (final RocksDBException failure) {
             throw new StoreFailure(failure);
         }
+    }
+
+    /**
+     * Writes a payload again, so that it leaves its file. Returns its length, or -1 if it is
+     * absent.
+     */
+    synchronized int movePayload(final long number) {
+        final byte[] key = Keys.payload(number);
+        final byte[] payload = get(key);
+        if (payload == null) {
+            return -1;
+        }
+        try {
+            batch.clear();
+            batch.singleDelete(payloads(), key);
+            batch.put(payloads(), key, payload);
+            db.write(withoutLog, batch);
+            return payload.length;
+        } catch (final RocksDBException failure) {
+            throw new StoreFailure(failure);
+        }
+    }
+
+    void flushPayloads() {
+        try (FlushOptions options = new FlushOptions()) {
+            db.flush(options.setWaitForFlush(true), payloads());
+        } catch (final RocksDBException failure) {
+            throw new StoreFailure(failure);
+        }
+    }
+
+    /** Deletes the files in which no payload is left. It rewrites only keys, and reads no blob. */
+    void compactPayloads() {
+        try {
+            db.compactRange(payloads());
+        } catch (final RocksDBException failure) {
+            throw new StoreFailure(failure);
+        }
+    }
+
+    /** Returns the most that {@link #compactPayloads} would write. */
+    long compactionBytes() {
+        return ofPayloads("rocksdb.cur-size-all-mem-tables")
+                + ofPayloads("rocksdb.live-sst-files-size");
+    }
+
+    long payloadFileBytes() {
+        return ofPayloads("rocksdb.live-blob-file-size");
+    }
+
+    /** Returns the names of the files that hold payloads. */
+    Set<String> payloadFiles() {
+        try {
+            return db.getLiveFiles(false).files.stream()
+                    .filter(RocksStore::isPayloadFile)
+                    .map(file -> Path.of(file).getFileName().toString())
+                    .collect(Collectors.toSet());
+        } catch (final RocksDBException failure) {
+            throw new StoreFailure(failure);
+        }
+    }
+
+    static boolean isPayloadFile(final String name) {
+        return name.endsWith(".blob");
+    }
+
+    private long ofPayloads(final String property) {
+        try {
+            return db.getLongProperty(payloads(), property);
+        } catch (final RocksDBException failure) {
+            throw new StoreFailure(failure);
+        }
+    }
+
+    private ColumnFamilyHandle payloads() {
+        return familyOf(new byte[] {PAYLOADS});
+    }
+
+    /** Makes a running flush or compaction fail. Only {@link #close} may follow. */
+    void cancelBackgroundWork() {
+        db.cancelAllBackgroundWork(false);
     }
 
     /** Writes out what is in memory, and links all files into a directory that must not exist. */

@@ -4,6 +4,7 @@ import io.berth.code.FileTrees;
 import io.berth.events.state.SortedStore;
 import io.berth.node.storage.Checkpoint;
 import io.berth.node.storage.Checkpoints;
+import io.berth.node.storage.SnapshotBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ public final class StateFiles implements AutoCloseable {
 
     private final Path nodeDir;
     private final RocksStore store;
+    private final Reclaimer reclaimer;
 
     /**
      * The tables of the last checkpoint. RocksDB never reuses a name, so each is read only once.
@@ -34,6 +36,7 @@ public final class StateFiles implements AutoCloseable {
         this.nodeDir = nodeDir;
         final Path state = nodeDir.resolve("state");
         FileTrees.delete(state);
+        SnapshotBackup.deleteScratch(nodeDir);
         Files.createDirectories(state);
         Files.createDirectories(nodeDir.resolve(Checkpoints.DIRECTORY));
         if (position != EMPTY) {
@@ -44,6 +47,7 @@ public final class StateFiles implements AutoCloseable {
             remember(checkpoint);
         }
         store = new RocksStore(state);
+        reclaimer = new Reclaimer(store, nodeDir);
     }
 
     /**
@@ -63,7 +67,7 @@ public final class StateFiles implements AutoCloseable {
     }
 
     private static boolean isTable(final Checkpoint.Part part) {
-        return part.name().endsWith(".sst") || part.name().endsWith(".blob");
+        return part.name().endsWith(".sst") || RocksStore.isPayloadFile(part.name());
     }
 
     private void remember(final Checkpoint checkpoint) {
@@ -75,6 +79,10 @@ public final class StateFiles implements AutoCloseable {
 
     public SortedStore store() {
         return store;
+    }
+
+    public Reclaimer reclaimer() {
+        return reclaimer;
     }
 
     /** Makes the current state durable as the checkpoint at a position. */
@@ -92,6 +100,7 @@ public final class StateFiles implements AutoCloseable {
 
     @Override
     public void close() {
+        reclaimer.stop();
         store.close();
     }
 }

@@ -66,6 +66,12 @@ public final class EventView {
         return events.payload(event.number());
     }
 
+    /** Returns whether the event is running now, whatever this copy of its row says. */
+    public boolean isRunning(final Event event) {
+        final Event current = events.get(event.number());
+        return current != null && current.state() == EventState.RUNNING;
+    }
+
     /** Returns a function's first waiting events by due time, or none if it is paused. */
     public List<Event> next(final Target function, final int limit, final LongPredicate isSkipped) {
         final QueueRow queue = events.queue(function);

@@ -179,8 +179,8 @@ public final class Keys {
         return key.array();
     }
 
-    /** Returns the number at the end of an index's key. */
-    static long number(final byte[] key) {
+    /** Returns the number at the end of the key of an event, a payload or an index. */
+    public static long number(final byte[] key) {
         return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
     }
 

@@ -113,6 +113,7 @@ final class Lifecycle {
             case NO_CONCURRENCY -> "ZeroReservedConcurrency";
             case NO_FUNCTION -> "FunctionNotFound";
             case TOO_LARGE -> "PayloadTooLarge";
+            case DAMAGED -> "PayloadDamaged";
         };
     }
 

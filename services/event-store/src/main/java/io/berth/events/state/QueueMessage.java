@@ -28,18 +28,18 @@ public record QueueMessage(String body, Map<String, String> attributes) {
         return message.toString().getBytes(UTF_8);
     }
 
-    /** Returns the message for a dead-letter queue, in Lambda's form. */
+    /** Returns the message for a dead-letter queue, in Lambda's form. A lost payload is null. */
     static QueueMessage deadLetter(
             final Event failed, final byte[] payload, final RunResult result) {
         return new QueueMessage(
-                payload.length == 0 ? "{}" : new String(payload, UTF_8),
+                payload == null || payload.length == 0 ? "{}" : new String(payload, UTF_8),
                 Map.of(
                         "RequestID",
                         failed.origin().id().toString(),
                         ERROR_CODE,
                         codeOf(result),
                         "ErrorMessage",
-                        messageOf(failed, result)));
+                        payload == null ? RunResult.LOST_PAYLOAD : messageOf(failed, result)));
     }
 
     private static String codeOf(final RunResult result) {
@@ -48,7 +48,7 @@ public record QueueMessage(String body, Map<String, String> attributes) {
             case NO_FUNCTION -> "404";
             case TOO_LARGE -> "413";
             case NOT_RUN, NO_CONCURRENCY -> "429";
-            case UNKNOWN -> "500";
+            case UNKNOWN, DAMAGED -> "500";
         };
     }
 

@@ -21,7 +21,9 @@ public record RunResult(Kind kind, String version, byte[] body) {
         NOT_RUN,
         NO_CONCURRENCY,
         NO_FUNCTION,
-        TOO_LARGE;
+        TOO_LARGE,
+        /** The payload was lost to damage on disk. Since level 4. */
+        DAMAGED;
 
         public boolean isRun() {
             return compareTo(UNKNOWN) <= 0;
@@ -31,10 +33,18 @@ public record RunResult(Kind kind, String version, byte[] body) {
     /** The part of an error that an event's row keeps. */
     public static final int KEPT_BYTES = 256;
 
+    static final String LOST_PAYLOAD =
+            "the payload was damaged on the event store's disk; send the event again";
+
     private static final byte[] CUT = "...".getBytes(UTF_8);
 
     public static RunResult of(final Kind kind, final String reason) {
         return new RunResult(kind, "", reason.getBytes(UTF_8));
+    }
+
+    /** Returns the result for an event that has lost its payload, in a form that the level has. */
+    public static RunResult ofLostPayload(final int level) {
+        return of(level > StoredFormat.FIRST_LEVEL ? Kind.DAMAGED : Kind.UNKNOWN, LOST_PAYLOAD);
     }
 
     /** Returns the result with only as much of its body as the event's row keeps. */
