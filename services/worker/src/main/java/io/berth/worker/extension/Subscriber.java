@@ -63,8 +63,8 @@ final class Subscriber {
         memory = new TelemetryMemory(pool, BATCHES * subscription.maxBytes());
     }
 
-    void add(final byte[] record) {
-        if (memory.take(record.length + TelemetryMemory.RECORD_OVERHEAD)) {
+    void add(final byte[] record, final boolean isOfPlatform) {
+        if (memory.take(record.length + TelemetryMemory.RECORD_OVERHEAD, isOfPlatform)) {
             queue.add(record);
             queuedBytes += record.length;
             advance();

@@ -31,7 +31,11 @@ public final class Telemetry {
      * @param record the details as JSON.
      * @param object the same as an object, for a line of a JSON log; otherwise null.
      */
-    private record Entry(Instant time, String type, String record, String object) {}
+    private record Entry(Instant time, String type, String record, String object) {
+        boolean isOfPlatform() {
+            return type.startsWith("platform.");
+        }
+    }
 
     private final Guest guest;
     private final EventLoop loop;
@@ -157,7 +161,7 @@ public final class Telemetry {
     private void publish(final Entry entry) {
         if (backlog != null) {
             final int bytes = (entry.object == null ? 1 : 2) * entry.record.length() + LINE_COST;
-            if (backlogMemory.take(bytes)) {
+            if (backlogMemory.take(bytes, entry.isOfPlatform())) {
                 backlog.add(entry);
             } else {
                 miss(entry.record.length());
@@ -181,7 +185,9 @@ public final class Telemetry {
         if (subscription.isLogsApi() && entry.type.equals("platform.runtimeDone")) {
             record = record.replace("\"status\":\"error\"", "\"status\":\"failure\"");
         }
-        subscriber.add(PlatformEvent.json(entry.time, entry.type, record).getBytes(UTF_8));
+        subscriber.add(
+                PlatformEvent.json(entry.time, entry.type, record).getBytes(UTF_8),
+                entry.isOfPlatform());
     }
 
     /** Sends buffered records without further delay. Returns true if all have been delivered. */

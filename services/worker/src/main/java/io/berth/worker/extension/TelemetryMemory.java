@@ -12,17 +12,35 @@ final class TelemetryMemory {
 
     private static final int OWN_BYTES = 80 << 10;
 
+    /** Enough for the platform events of about 30 calls. */
+    private static final int RESERVE_BYTES = 32 << 10;
+
     private final Semaphore pool;
     private final int limit;
     private int used;
+    private int usedOfReserve;
 
     TelemetryMemory(final Semaphore pool, final int limit) {
         this.pool = pool;
         this.limit = limit;
     }
 
-    /** Reserves memory, and returns whether it was available. */
-    boolean take(final int bytes) {
+    /**
+     * Takes memory, and returns whether it was available. Extensions wait for platform events, so
+     * those have a reserve that lines of output cannot fill.
+     */
+    boolean take(final int bytes, final boolean isOfPlatform) {
+        if (take(bytes)) {
+            return true;
+        }
+        if (!isOfPlatform || usedOfReserve + bytes > RESERVE_BYTES) {
+            return false;
+        }
+        usedOfReserve += bytes;
+        return true;
+    }
+
+    private boolean take(final int bytes) {
         if (used + bytes > limit || !pool.tryAcquire(pooled(used + bytes) - pooled(used))) {
             return false;
         }
@@ -31,12 +49,15 @@ final class TelemetryMemory {
     }
 
     void giveBack(final int bytes) {
-        pool.release(pooled(used) - pooled(used - bytes));
-        used -= bytes;
+        final int toReserve = Math.min(bytes, usedOfReserve);
+        final int rest = bytes - toReserve;
+        usedOfReserve -= toReserve;
+        pool.release(pooled(used) - pooled(used - rest));
+        used -= rest;
     }
 
     void giveBackAll() {
-        giveBack(used);
+        giveBack(used + usedOfReserve);
     }
 
     private static int pooled(final int bytes) {

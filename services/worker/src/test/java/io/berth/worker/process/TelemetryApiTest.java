@@ -195,6 +195,27 @@ class TelemetryApiTest extends PlayedSandbox {
         assertEquals(Telemetry.POOL_BYTES, telemetryBytes.availablePermits());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepPlatformEventsWhenOutputHasFilledTheBuffer(final boolean isPoolEmpty) {
+        if (isPoolEmpty) {
+            telemetryBytes.drainPermits();
+        }
+        final int free = telemetryBytes.availablePermits();
+        startAgent();
+        subscribe(
+                TELEMETRY, "'schemaVersion':'2022-12-13','types':['platform','function']," + HTTP);
+        deliver();
+        runtimeOutput.print("a short line\n".repeat(10_000));
+        ask(runtime, post(RESPONSE, "", "1") + NEXT);
+        elapse(1_100);
+
+        final String types = types(receive());
+        assertHas(types, "logsDropped");
+        assertHas(types, "function runtimeDone report");
+        assertEquals(free, telemetryBytes.availablePermits());
+    }
+
     @Test
     void shouldDeliverBeforeAFreezeAndBeforeShutdown() {
         startAgent();
