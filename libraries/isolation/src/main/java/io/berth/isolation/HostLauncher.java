@@ -316,6 +316,11 @@ final class HostLauncher implements Launcher {
     }
 
     @Override
+    public boolean givesOwnPorts() {
+        return parts.network() instanceof PrivateNetwork;
+    }
+
+    @Override
     public LauncherCpu cpuTime() {
         guests.measureSpares();
         return ledger.total(parts.network().cpuNs(), areGuestsNiced);

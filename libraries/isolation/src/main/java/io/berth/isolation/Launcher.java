@@ -17,6 +17,9 @@ public interface Launcher extends AutoCloseable {
     /** Returns the single thread that serves all guests' connections until the launcher closes. */
     EventLoop eventLoop();
 
+    /** Returns what {@link Guest#hasOwnPorts} will return for its guests. */
+    boolean givesOwnPorts();
+
     /** Returns the path at which a guest sees its {@link GuestSpec#code} directory. */
     String codePath(Path code);
 

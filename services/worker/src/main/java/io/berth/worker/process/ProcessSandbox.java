@@ -54,6 +54,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
     /** Fetches the code and launches the process. Blocks until then. */
     void start(final ProcessSandboxes host) {
         CodeCache.Code code = null;
+        AdapterPort port = AdapterPort.NONE;
         try {
             code = host.code(spec);
             step = "preparing its runtime and isolation";
@@ -63,6 +64,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                     host.runtimes().prepare(spec, code, launcher, line -> log.note(null, line));
             final GuestSpec program = launch.guest();
             spec = launch.spec();
+            port = launcher.givesOwnPorts() ? AdapterPort.NONE : AdapterPort.claim(program);
             host.compiler().compileLater(code, launch, launcher);
             if (program.extensions().size() > Extensions.MAX_COUNT) {
                 fail(
@@ -86,6 +88,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                                                     session, channel, host.longHeads());
                                         });
                 guest.end().thenRun(code::close);
+                guest.end().thenRun(port::close);
 
                 code = null;
                 loop.execute(() -> session.launched(guest, end -> hostFault(end, host.check())));
@@ -100,6 +103,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
         } finally {
             if (code != null) {
                 code.close();
+                port.close();
             }
             if (session == null) {
                 log.close();

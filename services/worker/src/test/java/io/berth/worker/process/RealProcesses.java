@@ -70,7 +70,8 @@ abstract class RealProcesses implements CodeSource {
                         ProcessProperties.load(
                                 Files.writeString(
                                         directory.resolve("worker.properties"),
-                                        "berth.worker.default.layers="
+                                        moreSettings()
+                                                + "berth.worker.default.layers="
                                                 + Files.createDirectory(
                                                         directory.resolve("default layers")))),
                         directory.resolve("sand boxes"));
@@ -78,6 +79,11 @@ abstract class RealProcesses implements CodeSource {
         processes.awaitTestSandbox();
         logs = new FunctionLogs(directory);
         driver = new HostDriver(processes, logs);
+    }
+
+    /** Returns further lines for the worker's configuration. */
+    String moreSettings() {
+        return "";
     }
 
     @AfterAll
