@@ -17,6 +17,7 @@ import java.util.UUID;
 final class Lifecycle {
     private static final String SUCCESS = "Success";
     private static final String TOO_OLD = "EventAgeExceeded";
+    private static final int EMPTY_REQUEST_LEVEL = 4;
 
     /** The number of events in a chain of destinations that may run. */
     private static final int MAX_CHAIN = 16;
@@ -166,9 +167,7 @@ final class Lifecycle {
         final boolean isBare = origin.depth() > 0 && quotas.isFarAbove(tenant);
         final byte[] json =
                 Payloads.destinationRecord(
-                        ended,
-                        isBare ? null : events.payload(ended.number()),
-                        hasRoom ? result : result.brief());
+                        ended, isBare ? null : requestOf(ended), hasRoom ? result : result.brief());
         final UUID id =
                 intake.newId(
                         tenant, "destination " + origin.id() + ' ' + ended.allowance().replays());
@@ -195,6 +194,16 @@ final class Lifecycle {
         if (record.origin().depth() >= MAX_CHAIN) {
             events.replace(record, record.moved(EventState.FAILED, "RecursiveLoop", rows));
         }
+    }
+
+    /**
+     * As in Lambda, a record shows an empty payload as the empty object that the function received.
+     */
+    private byte[] requestOf(final Event ended) {
+        final byte[] payload = events.payload(ended.number());
+        return payload != null && payload.length == 0 && rows.level >= EMPTY_REQUEST_LEVEL
+                ? "{}".getBytes(UTF_8)
+                : payload;
     }
 
     private void sendDeadLetter(final Event failed, final RunResult result, final QueueArn queue) {
