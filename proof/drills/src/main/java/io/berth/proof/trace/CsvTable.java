@@ -18,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 
@@ -31,6 +33,10 @@ final class CsvTable implements Closeable {
     private static final int UTF_16_BIG_ENDIAN_MARK = 0xfeff;
     private static final int UTF_16_LITTLE_ENDIAN_MARK = 0xfffe;
     private static final char[] SEPARATORS = {',', ';', '\t'};
+
+    /** A line before the header row that tells spreadsheets the separator. */
+    private static final Pattern SEPARATOR_LINE =
+            Pattern.compile("(?i)\"?sep=([^\"])\"?(?:\\1| )*+");
 
     /** How many of the existing columns the error for a missing column lists. */
     private static final int LISTED_COLUMNS = 8;
@@ -60,11 +66,13 @@ final class CsvTable implements Closeable {
         try {
             final InputStream text = unzipped(stream);
             reader = new BufferedReader(new InputStreamReader(text, charsetOf(text)));
-            final String first = withoutByteOrderMark(nextLine());
+            final String top = withoutByteOrderMark(nextLine());
+            final Matcher declared = SEPARATOR_LINE.matcher(top == null ? "" : top);
+            final String first = declared.matches() ? nextLine() : top;
             if (first == null || first.isBlank()) {
                 throw new TraceException(file + ": row 1: column 1: no heading, the file is empty");
             }
-            separator = separatorOf(first);
+            separator = declared.matches() ? declared.group(1).charAt(0) : separatorOf(first);
             parser =
                     new CsvMapper()
                             .readerFor(String[].class)

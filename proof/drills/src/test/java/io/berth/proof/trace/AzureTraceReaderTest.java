@@ -391,4 +391,21 @@ class AzureTraceReaderTest {
 
         assertEquals(2, AzureTraceReader.readDirectory(directory).functions().size());
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",", "|"})
+    void shouldUseTheSeparatorThatTheFirstLineDeclares(final String separator) throws IOException {
+        for (final String name : List.of("invocations", "durations", "memory")) {
+            final Path file = directory.resolve(name + ".csv");
+            Files.writeString(
+                    file,
+                    ("\ufeffsep=,\r\n" + Files.readString(file)).replace(",", separator),
+                    StandardCharsets.UTF_16LE);
+        }
+
+        final List<TraceFunction> functions = AzureTraceReader.readDirectory(directory).functions();
+
+        assertEquals(3, functions.get(0).invocations(0, 2));
+        assertEquals(64.5, functions.get(1).memoryMb());
+    }
 }
