@@ -147,7 +147,9 @@ public final class SpanSender implements AutoCloseable {
 
     public void collect(final Samples samples) {
         samples.add(
-                "berth_front_spans_sent_total", "Spans that the collector accepted", sent.sum());
+                "berth_front_spans_sent_total",
+                "Spans delivered to the collector, including any that it rejected in a partial success",
+                sent.sum());
         samples.addEach(
                 "berth_front_spans_dropped_total",
                 "Spans lost because the queue was full or their export failed",
