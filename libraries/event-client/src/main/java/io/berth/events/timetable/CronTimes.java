@@ -109,7 +109,15 @@ final class CronTimes {
             throw new IllegalArgumentException(
                     "Exactly one of day-of-month and day-of-week must be '?'");
         }
+        fields[0] = withoutStep(fields[0], 60);
+        fields[1] = withoutStep(fields[1], 24);
         return new CronTimes(PARSER.parse(String.join(" ", fields)));
+    }
+
+    /** The parser refuses a step as long as the whole field, which matches only its first value. */
+    private static String withoutStep(final String field, final int step) {
+        return field.replaceAll(
+                "(?<=^|,)(?:\\*|(\\d+)(?:-" + (step - 1) + ")?)/" + step + "\\b", "0$1");
     }
 
     private static List<FieldExpression> itemsOf(final CronField field) {

@@ -136,4 +136,12 @@ public final class Timetable {
     public boolean isOneTime() {
         return isOneTime;
     }
+
+    /**
+     * Returns whether the expression has a step of 60 minutes or 24 hours, which release 0.3 cannot
+     * read.
+     */
+    public static boolean hasFullStep(final String expression) {
+        return expression.matches("cron\\(\\s*(\\S*/60|\\S+ +\\S*/24)\\b.*");
+    }
 }

@@ -68,6 +68,10 @@ class TimetableTest {
                 "rate(999999999 days)|01-01T00:07 never",
                 "cron(*/25 * * * ? *)|01-01T00:25 01-01T00:50 01-01T01:00",
                 "cron(10/30,5 3-3 * * ? *)|01-01T03:05 01-01T03:10 01-01T03:40 01-02T03:05",
+                "cron(0/60 * * * ? *)|01-01T01:00 01-01T02:00",
+                "cron(*/60 */24 * * ? *)|01-02 01-03",
+                "cron(5,15/60 3-23/24 * * ? *)|01-01T03:05 01-01T03:15 01-02T03:05",
+                "cron(0/24 1 * * ? *)|01-01T01:00 01-01T01:24",
                 "cron(0 21-2/2 * * ? *)|01-01T01:00 01-01T21:00 01-01T23:00",
                 "cron(0 0 ? * mon-wed *)|01-04 01-05 01-06 01-11",
                 "cron(0 0 ? * FRI-MON *)|01-02 01-03 01-04 01-08",
@@ -140,6 +144,8 @@ class TimetableTest {
                 "cron(0 9 * * * *)|Exactly one",
                 "cron(0 9 ? * ? *)|Exactly one",
                 "cron(60 9 * * ? *)|[0, 59]",
+                "cron(60/60 9 * * ? *)|[0, 59]",
+                "cron(0/600 9 * * ? *)|Period 600",
                 "cron(0 24/2 * * ? *)|[0, 23]",
                 "cron(0 1-24/2 * * ? *)|[0, 23]",
                 "cron(0 9 ? * 0 *)|[1, 7]",
@@ -165,5 +171,12 @@ class TimetableTest {
                                 IllegalArgumentException.class,
                                 () -> of("rate(1 day)", "New\nYork", 0, 0))
                         .getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0/60 *,true", "0 */24,true", "0/24 *,false", "0 0,false"})
+    void shouldRecogniseTheStepsThatOlderMembersCannotRead(
+            final String time, final boolean isFull) {
+        assertEquals(isFull, Timetable.hasFullStep("cron(" + time + " */24 * ? *)"));
     }
 }

@@ -1,5 +1,8 @@
 package io.berth.templates.cloudformation;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.events.Schedule;
 import io.berth.events.timetable.Timetable;
 import io.berth.templates.MissingValue;
@@ -41,10 +44,16 @@ final class Schedules {
 
     void readEvent(final SamEvent event) {
         final Property properties = event.properties();
-        final Property expression =
-                properties.get(event.type().equals("Schedule") ? "Schedule" : EXPRESSION);
+        final boolean isRule = event.type().equals("Schedule");
+        final Property expression = properties.get(isRule ? "Schedule" : EXPRESSION);
         final String name = properties.get(NAME).known().text(stack.defaultName(event.id()));
-        add(name, event.callee(), expression, properties, properties.get("Input"));
+        add(
+                name,
+                event.callee(),
+                expression,
+                properties,
+                properties.get("Input"),
+                isRule ? eventOfRule(name) : "");
     }
 
     void readResources() {
@@ -61,7 +70,8 @@ final class Schedules {
                         callee,
                         schedule.get(EXPRESSION),
                         schedule.properties(),
-                        target.get("Input"));
+                        target.get("Input"),
+                        "");
             } else {
                 schedule.leaveOut(callee.obstacle());
             }
@@ -86,11 +96,16 @@ final class Schedules {
             }
             final String id =
                     target.get("Id").known().text(String.valueOf(schedules.size() - before));
+            final String ruleName = rule.get(NAME).known().text(stack.defaultName(rule.id()));
             final String name =
-                    schedules.size() == before
-                            ? rule.get(NAME).known().text(stack.defaultName(rule.id()))
-                            : stack.defaultName(rule.id() + '-' + id);
-            add(name, callee, rule.get(EXPRESSION), rule.properties(), target.get("Input"));
+                    schedules.size() == before ? ruleName : stack.defaultName(rule.id() + '-' + id);
+            add(
+                    name,
+                    callee,
+                    rule.get(EXPRESSION),
+                    rule.properties(),
+                    target.get("Input"),
+                    eventOfRule(ruleName));
         }
         rule.claim();
         if (schedules.size() == before && !rule.get("Targets").isUndecided()) {
@@ -98,12 +113,32 @@ final class Schedules {
         }
     }
 
+    /**
+     * The store's own event would name the schedule. It fills in the ID and the time of this one.
+     */
+    private String eventOfRule(final String name) {
+        final ObjectNode event =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("version", "0")
+                        .put("id", "<aws.scheduler.execution-id>")
+                        .put("detail-type", "Scheduled Event")
+                        .put("source", "aws.events")
+                        .put("account", Arn.ACCOUNT)
+                        .put("time", "<aws.scheduler.scheduled-time>")
+                        .put("region", stack.region());
+        event.putArray("resources").add(stack.arn("events", "rule/" + name));
+        event.putObject("detail");
+        return event.toString();
+    }
+
     private void add(
             final String name,
             final Callee callee,
             final Property expression,
             final Property settings,
-            final Property input) {
+            final Property input,
+            final String defaultInput) {
         final Value when = expression.use();
         if (when.isKnown() && !when.node().text().strip().matches("(?:at|rate|cron)\\(.+\\)")) {
             throw when.node().mustBe("rate(…), cron(…) or at(…)");
@@ -128,7 +163,7 @@ final class Schedules {
                                         isEnabled,
                                         payload.isMap() || payload.isList()
                                                 ? payload.toString()
-                                                : payload.text(""),
+                                                : payload.text(defaultInput),
                                         false,
                                         name,
                                         ""));

@@ -146,7 +146,7 @@ class ServerlessReaderTest {
                 application.mappings().get(1).filters());
         assertEquals(
                 List.of(
-                        "rate(5 minutes) UTC true ",
+                        "rate(5 minutes) UTC true the event of a rule",
                         "cron(0 9 * * ? *) Europe/Paris false {\"n\":1,\"body\":{\"a\":true}}",
                         "rate(1 day) Europe/Paris false {\"n\":1,\"body\":{\"a\":true}}"),
                 application.schedules().stream()
@@ -157,7 +157,10 @@ class ServerlessReaderTest {
                                                         one.expression(),
                                                         one.zone(),
                                                         one.enabled(),
-                                                        one.input()))
+                                                        one.input()
+                                                                .replaceFirst(
+                                                                        ".*arn:aws:events:.*:rule/.*",
+                                                                        "the event of a rule")))
                         .toList());
         assertEquals(
                 List.of(

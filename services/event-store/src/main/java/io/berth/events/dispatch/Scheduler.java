@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 /** Fires the schedules that are due, in one pass each second. */
 public final class Scheduler {
     private static final long PASS_MS = 1_000;
+    private static final int FULL_STEPS_LEVEL = 4;
 
     /** Missed times are counted up to this number for each outage. */
     private static final int MAX_MISSED = 1_000;
@@ -56,6 +57,16 @@ public final class Scheduler {
                 old == null,
                 createdAtMs,
                 times.after(times.isOneTime() ? 0 : fromMs - 1));
+    }
+
+    /** Throws {@link IllegalArgumentException} if an older member could not fire the schedule. */
+    public static void requireSupported(final Schedule schedule, final int level) {
+        if (level < FULL_STEPS_LEVEL && Timetable.hasFullStep(schedule.expression())) {
+            throw new IllegalArgumentException(
+                    "A step of 60 minutes or 24 hours needs feature level "
+                            + FULL_STEPS_LEVEL
+                            + ". Give only the first value, such as 0 for 0/60.");
+        }
     }
 
     /**

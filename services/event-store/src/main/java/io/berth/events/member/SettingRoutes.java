@@ -165,6 +165,7 @@ final class SettingRoutes {
                                             schedule.target().tenant(),
                                             schedule.group(),
                                             schedule.name());
+                    Scheduler.requireSupported(schedule, leader.view.header().level());
                     final Command put = Scheduler.put(schedule, old, leader.clock().wallMs());
                     return List.of(
                             creates || old != null
