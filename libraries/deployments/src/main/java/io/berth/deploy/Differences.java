@@ -10,6 +10,7 @@ import java.util.TreeSet;
 /** Collects the ways in which a resource differs from what a release asks for. */
 final class Differences {
     private final List<String> found = new ArrayList<>();
+    private boolean hasUnlisted;
 
     /** Notes a setting with both its values, if they differ. */
     Differences value(final String setting, final Object now, final Object wanted) {
@@ -39,6 +40,16 @@ final class Differences {
             name(what + ' ' + key + change, now.get(key), wanted.get(key));
         }
         return this;
+    }
+
+    /** Notes a setting that the plan lists as a separate resource. */
+    Differences unlisted(final Object now, final Object wanted) {
+        hasUnlisted |= !Objects.equals(now, wanted);
+        return this;
+    }
+
+    boolean isEmpty() {
+        return found.isEmpty() && !hasUnlisted;
     }
 
     List<String> list() {

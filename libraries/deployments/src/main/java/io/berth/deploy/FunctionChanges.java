@@ -181,9 +181,13 @@ final class FunctionChanges {
                             wanted.options().architecture())
                     .name("logging", now.options().logging(), wanted.options().logging());
             for (final FunctionSetting setting : FunctionSetting.values()) {
-                found.name(setting.label, setting.in(now), setting.in(wanted));
+                if (setting == FunctionSetting.DEAD_LETTER_QUEUE) {
+                    found.unlisted(setting.in(now), setting.in(wanted));
+                } else {
+                    found.name(setting.label, setting.in(now), setting.in(wanted));
+                }
             }
-            if (found.list().isEmpty()) {
+            if (found.isEmpty()) {
                 found.name("settings without effect", now, wanted);
             }
         }

@@ -66,7 +66,10 @@ public final class Plan {
         }
     }
 
-    /** {@code details} describe a new resource, or list the settings that change. */
+    /**
+     * {@code details} describe a new resource, or list the settings that change. {@code step} is
+     * null if there is nothing to do.
+     */
     public record Change(
             Phase phase, Action action, Resource resource, List<String> details, Step step) {}
 
@@ -99,7 +102,7 @@ public final class Plan {
 
     /** Returns the changes that have something to do. */
     public List<Change> due() {
-        return changes.stream().filter(change -> change.action != Action.UNCHANGED).toList();
+        return changes.stream().filter(change -> change.step != null).toList();
     }
 
     /** Returns the reasons for which the release cannot be deployed, each with its remedy. */
@@ -140,7 +143,7 @@ public final class Plan {
                         found.list().isEmpty() ? Action.UNCHANGED : Action.CHANGE,
                         resource,
                         found.list(),
-                        step));
+                        found.isEmpty() ? null : step));
     }
 
     void delete(final Phase phase, final Resource resource, final Step step) {

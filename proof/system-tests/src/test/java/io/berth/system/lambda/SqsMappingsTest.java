@@ -327,6 +327,9 @@ class SqsMappingsTest {
                 cluster.berth("deploy --name queues", Files.writeString(template, plain));
         assertTrue(
                 plan.matches("(?s).*delete +mapping.*delete +dead-letter queue consumer.*"), plan);
+        assertEquals(
+                plan.indexOf("dead-letter queue"), plan.lastIndexOf("dead-letter queue"), plan);
+        assertFalse(cluster.berth("functions describe consumer").contains("failed-orders"));
         assertFalse(cluster.berth("mappings list").contains("consumer"));
     }
 
