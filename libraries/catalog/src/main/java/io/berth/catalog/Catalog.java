@@ -77,6 +77,15 @@ public final class Catalog {
         return new StoredFunction(name, versionsOf(name), files::notesUnlessLost);
     }
 
+    /** Returns the name with the region that the API shows. The function need not exist. */
+    public FunctionName shown(final FunctionName name) {
+        final FunctionInfo latest =
+                NameText.isPossible(name.name()) ? find(name.withQualifier(null)) : null;
+        final Manifest manifest =
+                latest == null ? null : files.manifestUnlessLost(latest.settings());
+        return manifest == null ? name : name.shownIn(manifest.region());
+    }
+
     private FunctionVersions versionsOf(final FunctionName name) {
         if (!NameText.isPossible(name.name())) {
             throw name.notFound();

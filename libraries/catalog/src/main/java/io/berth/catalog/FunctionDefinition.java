@@ -1,6 +1,7 @@
 package io.berth.catalog;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.client.FunctionSettings;
 import io.berth.code.Archive;
 import io.berth.code.FunctionRuntime;
@@ -27,6 +28,7 @@ public final class FunctionDefinition {
     public FunctionSettings settings;
     public FunctionRuntime runtime;
     public String handler = "";
+    public String region = Arn.DEFAULT_REGION;
     public Map<String, String> environment = Map.of();
 
     private String archive;
@@ -41,6 +43,7 @@ public final class FunctionDefinition {
         if (former != null) {
             runtime = former.runtime();
             handler = former.handler();
+            region = former.region();
             environment = former.environment();
             useStored(former.archive(), former.archiveBytes());
         }
@@ -68,6 +71,8 @@ public final class FunctionDefinition {
                     FunctionSetting.ATTRIBUTE,
                     (key, was) -> fields.isEmpty() ? null : fields.toString());
         }
+        attributes.compute(
+                Manifest.REGION, (key, was) -> region.equals(Arn.DEFAULT_REGION) ? null : region);
         return options.applyTo(
                 new Manifest(
                         settings.tenant(),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.berth.aws.Arn;
 import io.berth.storage.Sha256;
 import io.berth.wire.NameText;
 import java.io.ByteArrayOutputStream;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * @param archive the digest of the zip.
  * @param archiveBytes the length of the zip.
  * @param handler the entry point, in the form that the {@link FunctionRuntime} expects.
- * @param attributes metadata for deployment tools, which workers ignore.
+ * @param attributes metadata for deployment tools, of which workers read only {@link #REGION}.
  */
 public record Manifest(
         String tenant,
@@ -41,6 +42,12 @@ public record Manifest(
         SandboxOptions options) {
     /** The maximum size of a manifest or any other document in the code store. */
     public static final int MAX_BYTES = 256 << 10;
+
+    /**
+     * The attribute with the application's region. Older releases keep it when they change a
+     * function.
+     */
+    public static final String REGION = "region";
 
     private static final int MAX_ENVIRONMENT_BYTES = 32 << 10;
     private static final int MAX_HANDLER_LENGTH = 256;
@@ -93,6 +100,12 @@ public record Manifest(
     public Manifest with(final SandboxOptions other) {
         return new Manifest(
                 tenant, runtime, archive, archiveBytes, handler, environment, attributes, other);
+    }
+
+    /** Returns the region of the function's application, or else the default region. */
+    public String region() {
+        final String region = attributes.get(REGION);
+        return region != null && Arn.isRegion(region) ? region : Arn.DEFAULT_REGION;
     }
 
     /** Whether this is a valid name for an environment variable. */

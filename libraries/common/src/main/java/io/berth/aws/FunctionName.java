@@ -18,6 +18,11 @@ public record FunctionName(String tenant, String region, String name, String qua
         return new FunctionName(tenant, region, name, other);
     }
 
+    /** Returns the name as the API shows it for a function in the given region. */
+    public FunctionName shownIn(final String own) {
+        return new FunctionName(tenant, Arn.shownRegion(own, region), name, qualifier);
+    }
+
     /** Returns whether the name refers to the unpublished version, {@code $LATEST}. */
     public boolean isLatest() {
         return qualifier == null || qualifier.equals(LATEST);

@@ -84,6 +84,7 @@ final class EventChanges {
                         Plan.Phase.EVENT_SETTINGS,
                         resource,
                         new Differences()
+                                .value("region", now.target().region(), config.target().region())
                                 .value(
                                         "retries",
                                         now.retries().retriesOrDefault(),

@@ -148,6 +148,7 @@ final class FunctionChanges {
         definition.useStored(code.archive(), code.bytes());
         definition.runtime = FunctionRuntime.parse(spec.runtime());
         definition.handler = spec.handler();
+        definition.region = spec.region();
         definition.environment = spec.environment();
         spec.settings().forEach((setting, value) -> setting.set(definition.fields, value));
         return definition;
@@ -169,6 +170,7 @@ final class FunctionChanges {
         if (now != null) {
             found.value("runtime", runtimeOf(now), runtimeOf(wanted))
                     .value("handler", now.handler(), wanted.handler())
+                    .value("region", now.region(), wanted.region())
                     .keys("variable", now.environment(), wanted.environment())
                     .name("layers", now.options().layers(), wanted.options().layers())
                     .value(

@@ -92,6 +92,7 @@ final class MappingChanges {
                     Plan.Phase.TRIGGERS,
                     resource,
                     new Differences()
+                            .value("region", now.target().region(), wanted.target().region())
                             .value(
                                     "function",
                                     now.target().qualifiedName(),

@@ -1,5 +1,6 @@
 package io.berth.templates;
 
+import io.berth.aws.Arn;
 import io.berth.code.FunctionSetting;
 import io.berth.events.InvokeConfig;
 import io.berth.routes.Cors;
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param reservedConcurrency null if none is reserved.
  * @param invokeConfigs the settings for asynchronous calls of the function or its aliases.
  * @param deadLetterTarget the ARN of a queue for failed events, or empty.
+ * @param region the application's region. Null, as in what release 0.3 stored, means the default.
  */
 public record FunctionSpec(
         Position position,
@@ -38,7 +40,11 @@ public record FunctionSpec(
         List<Alias> aliases,
         List<Url> urls,
         List<InvokeConfig> invokeConfigs,
-        String deadLetterTarget) {
+        String deadLetterTarget,
+        String region) {
+    public FunctionSpec {
+        region = region == null ? Arn.DEFAULT_REGION : region;
+    }
 
     /** Lambda's {@code LoggingConfig}. A field is empty if the template does not set it. */
     public record Logging(String format, String applicationLevel, String systemLevel) {

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
  *
  * @param name the application's name, or null to derive it from the template or its directory.
  * @param stage the Serverless Framework's stage, or null for the template's.
- * @param region the region in ARNs, or null for the template's or else {@code us-east-1}.
+ * @param region the application's region, or null for the project's or else {@code us-east-1}.
  * @param parameters values by name, for the template's parameters and each {@link MissingValue}.
  * @param environment the variables that a Serverless file can refer to.
  * @param urlOfHost maps the label of a site or function URL to its URL, with a trailing slash.

@@ -81,7 +81,8 @@ class ResourcesTest {
                                         "worker",
                                         QUEUE,
                                         0)),
-                        QUEUE),
+                        QUEUE,
+                        "us-east-1"),
                 web);
         assertEquals(Path.of("web"), pathOf(web.code()));
         assertEquals("esbuild", ((CodeSpec.Local) web.code()).buildStep());

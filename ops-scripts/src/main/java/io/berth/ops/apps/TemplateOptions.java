@@ -41,7 +41,8 @@ final class TemplateOptions {
     @Option(
             names = "--region",
             paramLabel = "REGION",
-            description = "The region in ARNs (default: the template's, or us-east-1).")
+            description =
+                    "The region in AWS_REGION and in ARNs (default: from serverless.yml or samconfig.toml, or us-east-1).")
     private String region;
 
     @Option(

@@ -131,7 +131,7 @@ class ApplicationsTest {
     private Path write(final String expression, final String... resources) throws IOException {
         Files.writeString(
                 Files.createDirectories(dir.resolve("src")).resolve("index.js"),
-                "exports.handler = async (event) => ({statusCode: 200, body: "
+                "exports.handler = async (event, context) => ({statusCode: 200, body: "
                         + expression
                         + "});");
         return Files.writeString(dir.resolve("template.yaml"), HEAD + String.join("", resources));
@@ -170,6 +170,51 @@ class ApplicationsTest {
         assertHas(send(host, "GET /products/tea"), "4 USD");
         assertHas(berth("functions describe shop-Products"), " 7m");
         assertHas(berth("apps list"), "shop deployed 2");
+    }
+
+    @Test
+    void shouldHaveOneRegionInVariablesArnsAndTheEventsOfRules() throws IOException {
+        final String arn = "arn:aws:lambda:eu-west-1:000000000000:function:abroad";
+        final String abroad =
+                routed(
+                        "abroad",
+                        "AutoPublishAlias: live, FunctionUrlConfig: {AuthType: NONE}, EventInvokeConfig: {MaximumRetryAttempts: 0}");
+        final String code =
+                "event.resources ? console.log(event.region, event.resources[0], Date.parse(event.time) > 0, event.id.length)"
+                        + " : [process.env.AWS_REGION, process.env.AWS_DEFAULT_REGION, context.invokedFunctionArn].join(' ')";
+        berth("deploy --name region", write(code, abroad));
+        write(
+                code,
+                abroad,
+                function(
+                        "ruled",
+                        "Events: {Tick: {Type: Schedule, Properties: {Name: cleanup, Schedule: rate(1 day)}}}"));
+
+        assertHas(
+                berth("deploy --name region --region eu-west-1", dir),
+                "change function abroad: region from us-east-1 to eu-west-1\n");
+        assertHas(berth("deploy --name region --region eu-west-1", dir), "Nothing changed");
+        assertEquals("200 eu-west-1 eu-west-1 " + arn + ":live", get("region"));
+        assertEquals(get("region"), get("abroad--live"));
+        for (final String path :
+                List.of(
+                        "/2015-03-31/functions",
+                        "/2015-03-31/functions/abroad/aliases/live",
+                        "/2021-10-31/functions/abroad/urls",
+                        "/2019-09-25/functions/abroad/event-invoke-config/list")) {
+            assertHas(api(path).toString(), arn);
+        }
+        assertHas(api("/schedules/cleanup").at("/Target/Arn").asText(), ":eu-west-1:");
+        assertTrue(
+                Await.until(
+                        LIMIT,
+                        Duration.ofMillis(200),
+                        () ->
+                                berth("logs ruled")
+                                        .contains(
+                                                "eu-west-1 arn:aws:events:eu-west-1:000000000000:rule/cleanup true 36")));
+        berth("functions set abroad --env A=1");
+        assertHas(berth("invoke abroad {}"), "eu-west-1 eu-west-1 " + arn);
     }
 
     @Test

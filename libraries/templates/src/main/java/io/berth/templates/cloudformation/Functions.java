@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.aws.Arn;
 import io.berth.routes.HostNames;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.MissingValue;
@@ -184,7 +185,8 @@ final class Functions {
                 attachments.urlsOf(name),
                 attachments.invokeConfigsOf(name),
                 deadLetterTarget(
-                        properties.get(function.isSam() ? "DeadLetterQueue" : "DeadLetterConfig")));
+                        properties.get(function.isSam() ? "DeadLetterQueue" : "DeadLetterConfig")),
+                Arn.isRegion(stack.region()) ? stack.region() : null);
     }
 
     private static Map<String, String> tags(final Property tags) {

@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.aws.Arn;
 import io.berth.routes.Site;
 import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
@@ -89,6 +90,7 @@ public final class StackReader {
         stack.report(omissions, needs);
         final Map<String, String> outputs = outputs(stack, template.get("Outputs"), omissions);
         omissions.addAll(stack.parameters().unused());
+        checkRegion(template, stack.region(), omissions);
         final Map<String, MissingValue> missing = new LinkedHashMap<>();
         needs.forEach(one -> missing.putIfAbsent(one.name(), one));
         return new Application(
@@ -138,6 +140,19 @@ public final class StackReader {
             }
         }
         return omissions;
+    }
+
+    private static void checkRegion(
+            final Node template, final String region, final List<Omission> omissions) {
+        if (!Arn.isRegion(region)) {
+            omissions.add(
+                    new Omission(
+                            template.position(),
+                            "the region",
+                            "'%s' is not the name of a region, so the functions get %s: give a name such as eu-west-1 with --region"
+                                    .formatted(region, Arn.DEFAULT_REGION),
+                            true));
+        }
     }
 
     private static void readEvent(

@@ -101,6 +101,12 @@ final class Projects {
         return name.matches("[A-Za-z0-9][\\w-]{0,62}") ? name : HostNames.labelOf(name);
     }
 
+    /** Returns the region that {@code sam deploy} would take from the project, or null. */
+    static String regionOf(final Path template) {
+        final String region = samSetting(directoryOf(template), "region").asText().strip();
+        return region.isEmpty() ? null : region;
+    }
+
     /** Returns what {@code sam deploy} would use, but Berth does not. */
     static List<Omission> omissionsOf(final Path template) {
         final List<Omission> omissions = new ArrayList<>();

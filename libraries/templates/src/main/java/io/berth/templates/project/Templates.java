@@ -39,7 +39,7 @@ public final class Templates {
                         inputs.tenant(),
                         inputs.name() == null ? Projects.nameOf(template) : inputs.name(),
                         inputs.stage(),
-                        inputs.region(),
+                        inputs.region() == null ? Projects.regionOf(template) : inputs.region(),
                         inputs.parameters(),
                         inputs.environment(),
                         inputs.urlOfHost());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.templates.Application;
 import io.berth.templates.CodeSpec;
+import io.berth.templates.Inputs;
 import io.berth.templates.Plans;
 import io.berth.templates.TemplateException;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,5 +110,27 @@ class ProjectsTest {
         write("template.yaml", Plans.FUNCTION, 10);
         write("samconfig.toml", text, 10);
         assertEquals("orders", read().name());
+    }
+
+    @Test
+    void shouldTakeTheRegionFromSamconfigUnlessOneIsGiven() throws IOException {
+        final Path template =
+                write("template.yaml", Plans.FUNCTION + "      Description: !Ref AWS::Region", 10);
+        write("samconfig.toml", "[default.global.parameters]\nregion = 'eu-west-1'", 10);
+        final Inputs given =
+                new Inputs("acme", null, null, "sa-east-1", Map.of(), Map.of(), label -> label);
+
+        assertEquals("eu-west-1", read().functions().get(0).region());
+        assertEquals("eu-west-1", read().functions().get(0).description());
+        assertEquals("sa-east-1", Templates.read(template, given).functions().get(0).region());
+    }
+
+    @Test
+    void shouldReportARegionThatIsNotAName() throws IOException {
+        write("template.yaml", Plans.FUNCTION, 10);
+        write("samconfig.toml", "[default.deploy.parameters]\nregion = '<your region>'", 10);
+
+        assertEquals("us-east-1", read().functions().get(0).region());
+        assertEquals(List.of("the region"), Plans.omitted(read(), true));
     }
 }

@@ -51,7 +51,7 @@ final class AliasRoutes {
                     }
                     return point(alias, input, Route.to(0));
                 });
-        return Response.json(201, show(catalog.read(name)));
+        return Response.json(201, show(catalog.read(catalog.shown(name))));
     }
 
     private Response update(final Request request) {
@@ -146,7 +146,7 @@ final class AliasRoutes {
     }
 
     private Response get(final Request request) {
-        return Response.json(200, show(catalog.read(nameOf(request))));
+        return Response.json(200, show(catalog.read(catalog.shown(nameOf(request)))));
     }
 
     private Response delete(final Request request) {
@@ -155,7 +155,8 @@ final class AliasRoutes {
     }
 
     private Response list(final Request request) {
-        final StoredFunction function = catalog.read(NameParser.of(request)).existing();
+        final StoredFunction function =
+                catalog.read(catalog.shown(NameParser.of(request))).existing();
         final String version = request.query(VERSION);
         return Pages.of(
                 request,

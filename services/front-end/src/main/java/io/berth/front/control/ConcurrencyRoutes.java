@@ -171,7 +171,8 @@ final class ConcurrencyRoutes {
     }
 
     private Response listProvisioned(final Request request) {
-        final StoredFunction function = catalog.read(NameParser.of(request)).existing();
+        final StoredFunction function =
+                catalog.read(catalog.shown(NameParser.of(request))).existing();
         return Pages.of(
                 request,
                 "ProvisionedConcurrencyConfigs",

@@ -178,7 +178,7 @@ final class Configuration {
         final ObjectNode json =
                 Json.object()
                         .put("FunctionName", function.name().name())
-                        .put("FunctionArn", function.name().arn())
+                        .put("FunctionArn", function.name().shownIn(definition.region).arn())
                         .put("Version", version.qualifier().name())
                         .put("Role", Arn.of("iam", "", "role/berth"))
                         .put("Description", "")
@@ -229,7 +229,7 @@ final class Configuration {
                     .put(
                             "RuntimeVersionArn",
                             "arn:aws:lambda:"
-                                    + function.name().region()
+                                    + function.name().shownIn(definition.region).region()
                                     + "::runtime:"
                                     + Sha256.of(json.path(RUNTIME).asText().getBytes(UTF_8)));
         }

@@ -58,7 +58,7 @@ final class PolicyRoutes {
                     "We currently do not support adding policies for $LATEST.");
         }
         final String id = input.text("StatementId", 100, "([a-zA-Z0-9-_]+)");
-        final ObjectNode statement = statement(id, name, input);
+        final ObjectNode statement = statement(id, catalog.shown(name), input);
         catalog.edit(
                 name,
                 function -> {

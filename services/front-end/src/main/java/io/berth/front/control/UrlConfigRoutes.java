@@ -52,14 +52,15 @@ final class UrlConfigRoutes {
                     }
                     function.url().edit().setAll(settings);
                 });
-        return Response.json(201, show(request, catalog.read(name)).without(StoredUrl.MODIFIED));
+        return Response.json(
+                201, show(request, catalog.read(catalog.shown(name))).without(StoredUrl.MODIFIED));
     }
 
     private Response update(final Request request) {
         final FunctionName name = nameOf(request);
         final ObjectNode settings = settings(Input.of(request));
         catalog.edit(name, function -> urlOf(existing(function)).edit().setAll(settings));
-        return Response.json(200, show(request, catalog.read(name)));
+        return Response.json(200, show(request, catalog.read(catalog.shown(name))));
     }
 
     private Response delete(final Request request) {
@@ -68,11 +69,12 @@ final class UrlConfigRoutes {
     }
 
     private Response get(final Request request) {
-        return Response.json(200, whole(request, catalog.read(nameOf(request))));
+        return Response.json(200, whole(request, catalog.read(catalog.shown(nameOf(request)))));
     }
 
     private Response list(final Request request) {
-        final StoredFunction function = existing(catalog.read(NameParser.of(request)).as(null));
+        final StoredFunction function =
+                existing(catalog.read(catalog.shown(NameParser.of(request))).as(null));
         return Pages.of(
                 request,
                 "FunctionUrlConfigs",

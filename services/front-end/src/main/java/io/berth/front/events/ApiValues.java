@@ -1,5 +1,6 @@
 package io.berth.front.events;
 
+import io.berth.aws.Arn;
 import io.berth.aws.FunctionName;
 import io.berth.events.Target;
 import io.berth.front.control.Input;
@@ -29,6 +30,14 @@ final class ApiValues {
     /** Returns the ARN of {@code NAME[:QUALIFIER]}. */
     static String arnOf(final Caller caller, final String function) {
         return new FunctionName(caller.tenant(), caller.region(), function, null).arn();
+    }
+
+    /** Returns the caller with the region that ARNs show for a resource with this target. */
+    static Caller inRegionOf(final Target target, final Caller caller) {
+        return new Caller(
+                caller.tenant(),
+                Arn.shownRegion(target.region(), caller.region()),
+                caller.accessKeyId());
     }
 
     static boolean isFunctionArn(final String arn) {

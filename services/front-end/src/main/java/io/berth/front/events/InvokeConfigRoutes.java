@@ -206,8 +206,9 @@ final class InvokeConfigRoutes {
                 .orElseThrow(() -> noConfig(name));
     }
 
-    private static ObjectNode show(final Caller caller, final InvokeConfig config) {
+    private static ObjectNode show(final Caller asking, final InvokeConfig config) {
         final Target target = config.target();
+        final Caller caller = ApiValues.inRegionOf(target, asking);
         final Target inRegion =
                 new Target(target.tenant(), target.function(), target.qualifier(), caller.region());
         final ObjectNode json =

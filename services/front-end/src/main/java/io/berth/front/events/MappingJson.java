@@ -235,15 +235,16 @@ final class MappingJson {
         final boolean namesLatest =
                 json.path(NAMED).asText().equals(function + ':' + FunctionName.LATEST);
         json.remove(List.of(NAMED, TAGS));
+        final Caller regional = ApiValues.inRegionOf(mapping.target(), caller);
         json.put("UUID", mapping.id().toString())
                 .put(
                         "FunctionArn",
                         ApiValues.arnOf(
-                                caller,
+                                regional,
                                 namesLatest ? function + ':' + FunctionName.LATEST : function))
                 .put(
                         "EventSourceMappingArn",
-                        Arn.of("lambda", caller.region(), "event-source-mapping:" + mapping.id()))
+                        Arn.of("lambda", regional.region(), "event-source-mapping:" + mapping.id()))
                 .put(SIZE, batching.size())
                 .put("LastModified", ApiValues.seconds(mapping.modifiedAtMs()))
                 .put("State", stateOf(info))

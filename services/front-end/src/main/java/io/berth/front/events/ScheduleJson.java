@@ -158,7 +158,9 @@ final class ScheduleJson {
         final ObjectNode target = json.withObjectProperty(TARGET);
         final String function = schedule.target().qualifiedName();
         if (!json.path(ARN_OF).asText().equals(function)) {
-            target.put(ARN, ApiValues.arnOf(caller, function));
+            target.put(
+                    ARN,
+                    ApiValues.arnOf(ApiValues.inRegionOf(schedule.target(), caller), function));
         }
         if (!schedule.input().isEmpty()) {
             target.put("Input", schedule.input());

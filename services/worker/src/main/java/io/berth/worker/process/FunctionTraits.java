@@ -20,7 +20,8 @@ record FunctionTraits(
         String handler,
         List<String> extensions,
         LogSettings logging,
-        String initializationType) {
+        String initializationType,
+        InvokedArns arns) {
     static final String ON_DEMAND = "on-demand";
 
     static FunctionTraits of(final Manifest manifest, final GuestSpec guest) {
@@ -30,6 +31,7 @@ record FunctionTraits(
                 manifest.handler(),
                 guest.extensions(),
                 manifest.options().logging(),
-                guest.environment().getOrDefault("AWS_LAMBDA_INITIALIZATION_TYPE", ON_DEMAND));
+                guest.environment().getOrDefault("AWS_LAMBDA_INITIALIZATION_TYPE", ON_DEMAND),
+                new InvokedArns(manifest.region()));
     }
 }

@@ -2,7 +2,6 @@ package io.berth.worker.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.berth.aws.Arn;
 import io.berth.transport.HttpHeads;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.TraceHeader;
@@ -15,8 +14,6 @@ import java.util.HexFormat;
 final class RuntimeAnswers {
     /** The body of a 202 response, which some clients read. */
     private static final byte[] STATUS_OK = "{\"status\":\"OK\"}".getBytes(UTF_8);
-
-    private static final String ARN = Arn.ofFunction(Arn.DEFAULT_REGION, "");
 
     static final RuntimeAnswer OK = json(HttpResponseStatus.OK, STATUS_OK);
     static final RuntimeAnswer ACCEPTED = json(HttpResponseStatus.ACCEPTED, STATUS_OK);
@@ -41,6 +38,7 @@ final class RuntimeAnswers {
      */
     static RuntimeAnswer event(
             final SandboxSpec spec,
+            final InvokedArns arns,
             final ProcessRun event,
             final byte[] payload,
             final int length) {
@@ -53,7 +51,7 @@ final class RuntimeAnswers {
                         .append("\r\nLambda-Runtime-Deadline-Ms: ")
                         .append(deadlineMs(run))
                         .append("\r\nLambda-Runtime-Invoked-Function-Arn: ")
-                        .append(ascii(invokedArn(spec, run)))
+                        .append(ascii(arns.of(spec, run)))
                         .append("\r\nBerth-Invocation-Id: ")
                         .append(run.invocationId());
         lines.append("\r\nLambda-Runtime-Trace-Id: ").append(event.traceId(spec));
@@ -72,11 +70,6 @@ final class RuntimeAnswers {
 
     static long deadlineMs(final Run run) {
         return System.currentTimeMillis() + run.remainingNs() / 1_000_000;
-    }
-
-    static String invokedArn(final SandboxSpec spec, final Run run) {
-        final String given = run.attributes().invokedArn();
-        return given.isBlank() ? ARN + spec.name() : given;
     }
 
     /** Returns a response of the Extensions API, each of which has one identifying header. */

@@ -113,7 +113,9 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
     }
 
     private RuntimeAnswer event(final ProcessRun run, final byte[] payload, final int length) {
-        return lastIfDue(RuntimeAnswers.event(session.spec(), run, payload, length));
+        return lastIfDue(
+                RuntimeAnswers.event(
+                        session.spec(), session.function().arns(), run, payload, length));
     }
 
     /** Batches the events of one event loop iteration into one write if there are several slots. */

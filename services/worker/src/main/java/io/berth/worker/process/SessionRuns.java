@@ -194,7 +194,7 @@ final class SessionRuns {
                 new JsonObject()
                         .put("deadlineMs", RuntimeAnswers.deadlineMs(run.run))
                         .put("requestId", run.run.requestId())
-                        .put("invokedFunctionArn", RuntimeAnswers.invokedArn(spec, run.run))
+                        .put("invokedFunctionArn", session.function().arns().of(spec, run.run))
                         .put("tracing", run.tracing(spec)),
                 () -> {
                     run.isWithExtensions = false;

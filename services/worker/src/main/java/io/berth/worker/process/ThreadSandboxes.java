@@ -28,7 +28,13 @@ import java.util.concurrent.TimeUnit;
 public final class ThreadSandboxes implements ActiveSandbox.Starter, AutoCloseable {
     private static final FunctionTraits FUNCTION =
             new FunctionTraits(
-                    false, false, "", List.of(), LogSettings.TEXT, FunctionTraits.ON_DEMAND);
+                    false,
+                    false,
+                    "",
+                    List.of(),
+                    LogSettings.TEXT,
+                    FunctionTraits.ON_DEMAND,
+                    InvokedArns.DEFAULT);
 
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(

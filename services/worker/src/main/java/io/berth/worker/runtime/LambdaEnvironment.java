@@ -1,6 +1,5 @@
 package io.berth.worker.runtime;
 
-import io.berth.aws.Arn;
 import io.berth.code.LogSettings;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;
@@ -26,11 +25,9 @@ final class LambdaEnvironment {
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
     private static final String PLAIN_LOCALE = "C.UTF-8";
 
-    /** Variables that a function can override. AWS SDKs don't start without a region and a key. */
+    /** Variables that a function can override. AWS SDKs don't start without a key. */
     private static final Map<String, String> DEFAULTS =
             Map.ofEntries(
-                    Map.entry("AWS_REGION", Arn.DEFAULT_REGION),
-                    Map.entry("AWS_DEFAULT_REGION", Arn.DEFAULT_REGION),
                     Map.entry(KEY_ID, "berth"),
                     Map.entry(SECRET, "berth"),
                     Map.entry("AWS_XRAY_CONTEXT_MISSING", "LOG_ERROR"),
@@ -81,6 +78,8 @@ final class LambdaEnvironment {
             addDummyToken(site);
         }
         DEFAULTS.forEach(all::putIfAbsent);
+        all.putIfAbsent("AWS_REGION", site.manifest.region());
+        all.putIfAbsent("AWS_DEFAULT_REGION", site.manifest.region());
         all.putIfAbsent("LANG", site.isLegacy() ? PLAIN_LOCALE : LOCALE);
         identify(site);
         site.searchPath(

@@ -212,7 +212,8 @@ abstract class PlayedSandbox implements Guest, ActiveSandbox {
                                 "f.h",
                                 programs,
                                 logging,
-                                FunctionTraits.ON_DEMAND),
+                                FunctionTraits.ON_DEMAND,
+                                InvokedArns.DEFAULT),
                         notices,
                         log,
                         new SessionResources(
