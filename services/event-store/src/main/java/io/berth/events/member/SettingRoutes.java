@@ -21,6 +21,7 @@ import io.berth.events.dispatch.DeadLetterSync;
 import io.berth.events.dispatch.Scheduler;
 import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
+import io.berth.events.timetable.Timetable;
 import io.berth.events.wire.Operation;
 import java.io.IOException;
 import java.util.List;
@@ -151,6 +152,9 @@ final class SettingRoutes {
         if (schedule.target().isQueue()) {
             throw new IllegalArgumentException("the target of a schedule must be a function");
         }
+        if (Timetable.hasFullStep(schedule.expression())) {
+            Scheduler.requireSupported(schedule, routes.level());
+        }
         if (!routes.look(leader -> leader.clock().isKnown())) {
             throw new ControlException(
                     ControlException.BUSY,
@@ -165,7 +169,7 @@ final class SettingRoutes {
                                             schedule.target().tenant(),
                                             schedule.group(),
                                             schedule.name());
-                    Scheduler.requireSupported(schedule, leader.view.header().level());
+
                     final Command put = Scheduler.put(schedule, old, leader.clock().wallMs());
                     return List.of(
                             creates || old != null
