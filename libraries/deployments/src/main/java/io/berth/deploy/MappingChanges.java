@@ -85,6 +85,16 @@ final class MappingChanges {
                                 System.currentTimeMillis())
                         .withFilters(spec.filters());
         checkFilters(wanted);
+        if (cluster != null
+                && !spec.filters().isEmpty()
+                && cluster.events.sources().level(cluster.tenant) < Mapping.FILTER_LEVEL) {
+            // Release 0.3 deployed the rest of such a template.
+            plan.leaveOut(
+                    spec.position(),
+                    resource,
+                    "its filters need feature level 4: deploy again after the upgrade");
+            return;
+        }
         final Mapping now =
                 live.stream().filter(one -> one.id().equals(wanted.id())).findFirst().orElse(null);
         if (now != null) {
@@ -139,9 +149,6 @@ final class MappingChanges {
                 throw new IllegalArgumentException(
                         "it is declared twice with different filters: declare it once, with all patterns");
             }
-        }
-        if (cluster != null) {
-            cluster.events.sources().checkFilters(wanted);
         }
     }
 

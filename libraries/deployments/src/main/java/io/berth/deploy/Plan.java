@@ -1,5 +1,6 @@
 package io.berth.deploy;
 
+import io.berth.templates.Omission;
 import io.berth.templates.Position;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class Plan {
     private final List<Release> known;
     private final List<Change> changes = new ArrayList<>();
     private final Set<String> obstacles = new LinkedHashSet<>();
+    private final List<Omission> omissions = new ArrayList<>();
 
     /**
      * The order of the steps: nothing refers to a resource before it exists or after it is gone.
@@ -108,6 +110,15 @@ public final class Plan {
     /** Returns the reasons for which the release cannot be deployed, each with its remedy. */
     public List<String> obstacles() {
         return List.copyOf(obstacles);
+    }
+
+    /** Returns what the template defines, but this cluster cannot have yet. */
+    public List<Omission> omissions() {
+        return List.copyOf(omissions);
+    }
+
+    void leaveOut(final Position position, final Resource resource, final String reason) {
+        omissions.add(new Omission(position, resource.toString(), reason, true));
     }
 
     public void addObstacles(final List<String> more) {

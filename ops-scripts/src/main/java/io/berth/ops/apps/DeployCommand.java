@@ -290,7 +290,9 @@ public final class DeployCommand extends AppCommand {
         report.json.put("compared", plan.cluster != null);
         report.changes(plan);
         report.routes(plan.wanted);
-        report.omissions(application.omissions());
+        report.omissions(
+                Stream.concat(application.omissions().stream(), plan.omissions().stream())
+                        .toList());
         report.missing(application.missing());
         report.section("Code that is not ready", packs.problems());
         // While values are missing, their placeholders would show up as obstacles.
@@ -299,7 +301,8 @@ public final class DeployCommand extends AppCommand {
                 application.missing().isEmpty()
                         && packs.problems().isEmpty()
                         && plan.obstacles().isEmpty();
-        final boolean isComplete = isReady && application.isComplete();
+        final boolean isComplete =
+                isReady && application.isComplete() && plan.omissions().isEmpty();
         report.json.putAll(
                 AppReport.object(
                         "codeProblems",
