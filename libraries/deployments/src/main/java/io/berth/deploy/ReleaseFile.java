@@ -2,6 +2,7 @@ package io.berth.deploy;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -14,6 +15,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.berth.aws.Arn;
 import io.berth.code.Manifest;
 import io.berth.errors.UserError;
 import io.berth.routes.Site;
@@ -38,7 +40,7 @@ public final class ReleaseFile {
                     .setVisibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-                    .addMixIn(FunctionSpec.class, WithoutFiles.class)
+                    .addMixIn(FunctionSpec.class, StoredFunctionSpec.class)
                     .addMixIn(LayerSpec.class, WithoutFiles.class)
                     .addMixIn(MappingSpec.class, WithoutFiles.class)
                     .registerModule(
@@ -53,6 +55,25 @@ public final class ReleaseFile {
     /** Leaves out what refers to the machine that deploys. */
     @JsonIgnoreProperties({"position", "code"})
     private interface WithoutFiles {}
+
+    @JsonIgnoreProperties({"position", "code"})
+    private interface StoredFunctionSpec {
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DefaultRegion.class)
+        String region();
+    }
+
+    /** Jackson omits the values that equal this, so that a release of 0.3 keeps its stored form. */
+    private static final class DefaultRegion {
+        @Override
+        public boolean equals(final Object region) {
+            return Arn.DEFAULT_REGION.equals(region);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arn.DEFAULT_REGION.hashCode();
+        }
+    }
 
     private static final class SiteWriter extends JsonSerializer<Site> {
         @Override
