@@ -91,6 +91,7 @@ class WholeUpgradeTest {
         berth("schedules create distant --function page --expression at(2199-01-01T00:00:00)");
         harness.takeSnapshot();
         store.snapshot();
+        assertFilteredMappingIsLeftOut();
         assertEquals(List.of((long) release.level()), levelsOfMembers());
         restartAll(false);
         assertTrue(berth("schedules list").contains("distant"));
@@ -112,6 +113,26 @@ class WholeUpgradeTest {
                 Harness.LIMIT,
                 () -> acknowledged.size() + " metered calls instead of " + meteredCalls(),
                 () -> meteredCalls() == acknowledged.size());
+    }
+
+    private void assertFilteredMappingIsLeftOut() throws IOException {
+        final Path service =
+                Files.writeString(
+                        directory.resolve("serverless.yml"),
+                        """
+                        service: filtered
+                        provider: {name: aws, runtime: python3.11}
+                        functions:
+                          f:
+                            handler: page.handler
+                            events:
+                              - sqs: {arn: "arn:aws:sqs:us-east-1:000000000000:q", filterPatterns: [{body: [a]}]}
+                        """);
+        final String plan = berth("deploy --dry-run", service);
+        assertTrue(
+                plan.contains("filters need feature level 4")
+                        && plan.contains("it can be deployed"),
+                plan);
     }
 
     private void restartAll(final boolean upgrades) throws IOException {
