@@ -100,7 +100,7 @@ final class KafkaProxy implements AutoCloseable {
                     return;
                 }
                 final AbstractResponse response;
-                // Errors of these two belong into the broker's own response, which has its session
+                // Errors of these two belong in the broker's own response, which has its session
                 // or its nodes.
                 if (fault == Fault.DENY && kind != ApiKeys.FETCH && kind != ApiKeys.METADATA) {
                     response =
