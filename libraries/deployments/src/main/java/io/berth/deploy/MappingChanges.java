@@ -108,7 +108,12 @@ final class MappingChanges {
                                     now.target().qualifiedName(),
                                     wanted.target().qualifiedName())
                             .name("batching", now.batching(), wanted.batching())
-                            .name("filters", now.filters(), wanted.filters())
+                            .name(
+                                    wanted.filters().isEmpty()
+                                            ? "filters removed, so the function gets every record"
+                                            : "filters",
+                                    now.filters(),
+                                    wanted.filters())
                             .name(
                                     "recursive loops through the queue are now stopped",
                                     false,

@@ -129,6 +129,11 @@ final class SiteChanges {
             rules.add("response headers that differ only in case are %s all sent");
             if (hasCors) {
                 rules.add("functions %s need to return their own CORS headers");
+                rules.add("a preflight request %s gets a fixed response with status 200");
+            }
+            if (site.routes().stream()
+                    .anyMatch(route -> route.authorizer() instanceof Authorizer.Lambda)) {
+                rules.add("the authorizer's context %s has integrationLatency");
             }
         } else if (site.contract() == ApiKind.HTTP) {
             if (site.routes().stream().anyMatch(route -> route.format() == PayloadFormat.V2)) {
@@ -142,6 +147,7 @@ final class SiteChanges {
             }
             if (hasCors) {
                 rules.add("the CORS headers of functions are %s all replaced");
+                rules.add("a preflight request for a path without a route %s gets status 204");
             }
         }
         return rules;

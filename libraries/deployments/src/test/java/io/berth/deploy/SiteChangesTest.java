@@ -33,7 +33,8 @@ class SiteChangesTest {
                         "region from none to eu-west-1",
                         "events in format 2.0 now omit headers.cookie",
                         "rawPath now starts with /prod",
-                        "the CORS headers of functions are now all replaced"),
+                        "the CORS headers of functions are now all replaced",
+                        "a preflight request for a path without a route now gets status 204"),
                 SiteChanges.differences(old, next).list());
         assertEquals(List.of(), SiteChanges.differences(next, next).list());
     }
@@ -45,7 +46,8 @@ class SiteChangesTest {
                 List.of(
                         "region from us-east-1 to none",
                         "response headers that differ only in case are no longer all sent",
-                        "functions no longer need to return their own CORS headers"),
+                        "functions no longer need to return their own CORS headers",
+                        "a preflight request no longer gets a fixed response with status 200"),
                 SiteChanges.differences(old.withRegion("us-east-1"), old).list());
     }
 }
