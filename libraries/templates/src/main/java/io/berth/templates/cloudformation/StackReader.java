@@ -110,7 +110,7 @@ public final class StackReader {
     private static List<Omission> checkSections(final Node template) {
         if (!template.has("Resources")) {
             throw template.error(
-                    "this is not a SAM or CloudFormation template: it has no Resources");
+                    "this is not a SAM or CloudFormation template: it has no Resources, nor the 'service' of a Serverless file");
         }
         final List<Omission> omissions = new ArrayList<>();
         template.entries()

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -28,6 +29,11 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 final class YamlTree {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final String MERGE = "<<";
+
+    /**
+     * In the indentation or after a key, where text that is copied from a web page often has one.
+     */
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("[ -]*+(?:[\\w.-]++:)?\\u00A0");
 
     private final Path file;
     private final Dialect dialect;
@@ -52,7 +58,7 @@ final class YamlTree {
         try {
             return new YamlTree(file, text, dialect).document();
         } catch (final MarkedYamlEngineException ex) {
-            throw invalid(file, ex);
+            throw invalid(file, text, ex);
         } catch (final ReaderException ex) {
             final String before = text.substring(0, Math.max(text.indexOf(ex.getCodePoint()), 0));
             throw new TemplateException(
@@ -64,10 +70,19 @@ final class YamlTree {
         }
     }
 
-    private static TemplateException invalid(final Path file, final MarkedYamlEngineException ex) {
+    private static TemplateException invalid(
+            final Path file, final String text, final MarkedYamlEngineException ex) {
         final Position position = positionOf(file, ex.getProblemMark());
         if (ex.getProblem().contains("(TAB)")) {
             return new TemplateException(position, "YAML does not allow a tab here: use spaces");
+        }
+        final List<String> lines = text.lines().limit(position.line()).toList();
+        for (int line = lines.size(); line > 0; line--) {
+            if (NO_BREAK_SPACE.matcher(lines.get(line - 1)).lookingAt()) {
+                return new TemplateException(
+                        new Position(file, line),
+                        "YAML does not allow a no-break space (U+00A0) here: use a plain space");
+            }
         }
         final int start = positionOf(file, ex.getContextMark()).line();
         final String context =

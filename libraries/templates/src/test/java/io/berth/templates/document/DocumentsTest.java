@@ -78,6 +78,9 @@ class DocumentsTest {
                 error("a: 1\nb: 2\na: 3"));
         assertEquals("t.yaml:2: YAML does not allow a tab here: use spaces", error("a:\n\tb: 1"));
         assertEquals(
+                "t.yaml:1: YAML does not allow a no-break space (U+00A0) here: use a plain space",
+                error("a:\u00A01\nb: 2"));
+        assertEquals(
                 "t.yaml:2: YAML does not allow the character U+0001: remove it",
                 error("a: 1\nb: \u0001"));
         assertTrue(
