@@ -50,20 +50,22 @@ final class Audit {
         }
         world.check(keys.isEmpty(), 7, "keys are missing", keys.size());
         for (final String tenant : List.of("a", "b", "c", TenantRow.ALL)) {
-            checkCounts(world, tenant, view.counts(tenant));
+            checkCounts(world, tenant, view);
         }
         world.ledger.dueTimes.audit(view);
     }
 
     private static void checkCounts(
-            final EventSimulation world, final String tenant, final Counts stored) {
+            final EventSimulation world, final String tenant, final EventView view) {
+        final Counts stored = view.counts(tenant);
         final int forgotten = EventState.values().length;
         final long[] states = new long[forgotten + 1];
         long bytes = 0;
         for (final Ledger.Fact fact : world.ledger.facts.values()) {
             if (tenant.equals(TenantRow.ALL) || tenant.equals(fact.target.tenant())) {
                 states[fact.isForgotten ? forgotten : fact.state.ordinal()]++;
-                bytes += fact.state.hasPayload() ? Event.ROW_BYTES + fact.payload.length : 0;
+                bytes +=
+                        fact.state.hasPayload() ? Event.ROW_BYTES + chargeOf(world, fact, view) : 0;
             }
         }
         final Counts expected =
@@ -79,6 +81,18 @@ final class Audit {
                         stored.failures());
         world.check(
                 expected.equals(stored), 2, "the counts differ", List.of(tenant, expected, stored));
+    }
+
+    /** From level 4, a record counts with the room that was reserved for it. */
+    private static int chargeOf(
+            final EventSimulation world, final Ledger.Fact fact, final EventView view) {
+        final Event.Origin origin = view.find(fact.target.tenant(), fact.id).origin();
+        if (origin.escapedBytes() == 0 || origin.depth() == 0 && !fact.target.isQueue()) {
+            return fact.payload.length;
+        }
+        world.check(
+                origin.escapedBytes() >= fact.payload.length, 2, "a record exceeds its room", fact);
+        return origin.escapedBytes();
     }
 
     static long hash(final MemoryStore store) {

@@ -2,6 +2,7 @@ package io.berth.events.state;
 
 import io.berth.events.EventState;
 import io.berth.events.Target;
+import io.berth.events.wire.Since;
 import java.util.UUID;
 
 /**
@@ -34,6 +35,8 @@ public record Event(
      *
      * @param checksum of the payload, which tells a repeat from another event with the same ID.
      * @param depth how many events lead to this one through destinations.
+     * @param escapedBytes the room for the payload within a record or dead letter, or 0 below level
+     *     4.
      */
     public record Origin(
             UUID id,
@@ -42,7 +45,23 @@ public record Event(
             int payloadBytes,
             int checksum,
             int depth,
-            long acceptedAtMs) {}
+            long acceptedAtMs,
+            @Since(4) int escapedBytes) {
+        /** Returns the room for the payload within a record. An older row counts as JSON text. */
+        int roomInRecord() {
+            return escapedBytes > 0 ? escapedBytes : 2 * payloadBytes;
+        }
+
+        /**
+         * A record or dead letter does not count by its length. That depends on whether its request
+         * could be read, which may change before the log is replayed.
+         */
+        private int quotaBytes() {
+            return escapedBytes > 0 && (depth > 0 || target.isQueue())
+                    ? escapedBytes
+                    : payloadBytes;
+        }
+    }
 
     /** The part that a replay renews. */
     public record Allowance(int maxRetries, long expiresMs, int replays) {}
@@ -53,7 +72,7 @@ public record Event(
 
     /** Returns what the event counts against its tenant's quota. */
     public long bytes() {
-        return state.hasPayload() ? ROW_BYTES + origin.payloadBytes : 0;
+        return state.hasPayload() ? ROW_BYTES + origin.quotaBytes() : 0;
     }
 
     /** Returns the time by which it is ordered among its function's events. */

@@ -9,6 +9,8 @@ import java.util.UUID;
 
 /** Creates events: those that callers submit, and those of schedules and destinations. */
 final class Intake {
+    private static final int ESCAPED_BYTES_LEVEL = 4;
+
     private final Rows rows;
     private final EventTable events;
     private final Quotas quotas;
@@ -38,7 +40,7 @@ final class Intake {
     Outcome accept(final NewEvent event) {
         final Outcome outcome = check(event);
         if (outcome == Outcome.OK) {
-            add(event.id(), event.target(), event.traceId(), event.payload(), event.delayMs(), 0);
+            add(event.id(), event.target(), event.traceId(), event.payload(), event.delayMs());
         }
         return outcome;
     }
@@ -50,7 +52,7 @@ final class Intake {
                         ? quotas.check(tenant, Event.ROW_BYTES + record.payload().length)
                         : Outcome.DUPLICATE;
         if (outcome == Outcome.OK) {
-            final Event event = add(record.id(), record.target(), "", record.payload(), 0, 0);
+            final Event event = add(record.id(), record.target(), "", record.payload(), 0);
             events.replace(
                     event,
                     event.withRuns(record.runs(), record.error())
@@ -77,8 +79,18 @@ final class Intake {
             final Target target,
             final String traceId,
             final byte[] payload,
+            final long delayMs) {
+        return add(id, target, traceId, payload, delayMs, 0, Payloads.escapedBytes(payload));
+    }
+
+    Event add(
+            final UUID id,
+            final Target target,
+            final String traceId,
+            final byte[] payload,
             final long delayMs,
-            final int depth) {
+            final int depth,
+            final int escapedBytes) {
         final long dueMs = rows.nowMs + delayMs;
         final Event.Origin origin =
                 new Event.Origin(
@@ -88,7 +100,8 @@ final class Intake {
                         payload.length,
                         rows.checksum(payload),
                         depth,
-                        rows.wallMs);
+                        rows.wallMs,
+                        rows.level >= ESCAPED_BYTES_LEVEL ? escapedBytes : 0);
         final Event event =
                 new Event(
                         ++rows.lastNumber,

@@ -19,6 +19,9 @@ final class Lifecycle {
     private static final String TOO_OLD = "EventAgeExceeded";
     private static final int EMPTY_REQUEST_LEVEL = 4;
 
+    /** What a record or dead letter counts besides its request and response. */
+    private static final int ENVELOPE_BYTES = 512;
+
     /** The number of events in a chain of destinations that may run. */
     private static final int MAX_CHAIN = 16;
 
@@ -165,9 +168,10 @@ final class Lifecycle {
         final String tenant = origin.target().tenant();
         final boolean hasRoom = quotas.check(tenant, result.body().length) == Outcome.OK;
         final boolean isBare = origin.depth() > 0 && quotas.isFarAbove(tenant);
+        final RunResult kept = hasRoom ? result : result.brief();
         final byte[] json =
-                Payloads.destinationRecord(
-                        ended, isBare ? null : requestOf(ended), hasRoom ? result : result.brief());
+                Payloads.destinationRecord(ended, isBare ? null : requestOf(ended), kept);
+        final int room = roomFor(kept) + (isBare ? 0 : origin.roomInRecord());
         final UUID id =
                 intake.newId(
                         tenant, "destination " + origin.id() + ' ' + ended.allowance().replays());
@@ -179,7 +183,8 @@ final class Lifecycle {
                     traceForQueue(ended),
                     new QueueMessage(new String(json, UTF_8), Map.of()).toBytes(),
                     0,
-                    0);
+                    0,
+                    room);
             return;
         }
         final Target to = Target.of(tenant, destination);
@@ -190,7 +195,8 @@ final class Lifecycle {
                         origin.traceId(),
                         json,
                         0,
-                        origin.depth() + 1);
+                        origin.depth() + 1,
+                        room);
         if (record.origin().depth() >= MAX_CHAIN) {
             events.replace(record, record.moved(EventState.FAILED, "RecursiveLoop", rows));
         }
@@ -216,7 +222,12 @@ final class Lifecycle {
                 traceForQueue(failed),
                 QueueMessage.deadLetter(failed, events.payload(failed.number()), result).toBytes(),
                 0,
-                0);
+                0,
+                roomFor(result.brief()) + failed.origin().roomInRecord());
+    }
+
+    private static int roomFor(final RunResult result) {
+        return ENVELOPE_BYTES + Payloads.escapedBytes(result.body());
     }
 
     /** Puts back the events that were running in a backup, so that an operator can cancel them. */

@@ -117,4 +117,23 @@ final class Payloads {
         event.putObject("detail");
         return event.toString().getBytes(UTF_8);
     }
+
+    /**
+     * Returns the most that the bytes take when escaped twice: in a record, and in its message to a
+     * queue.
+     */
+    static int escapedBytes(final byte[] bytes) {
+        int sum = 0;
+        for (final byte one : bytes) {
+            if (one < 0) {
+                // Invalid UTF-8 becomes the replacement character.
+                sum += 3;
+            } else if (one < ' ') {
+                sum += 7;
+            } else {
+                sum += one == '"' || one == '\\' ? 4 : 1;
+            }
+        }
+        return sum;
+    }
 }

@@ -132,7 +132,7 @@ final class ScheduleTable {
         final byte[] payload = Payloads.scheduled(info.schedule(), id, timeMs);
         final Outcome outcome = quotas.check(target.tenant(), Event.ROW_BYTES + payload.length);
         if (outcome == Outcome.OK) {
-            intake.add(id, target, "", payload, 0, 0);
+            intake.add(id, target, "", payload, 0);
         }
         return outcome;
     }

@@ -9,9 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.FileTrees;
+import io.berth.events.Counts;
 import io.berth.events.EventState;
+import io.berth.events.InvokeConfig;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
+import io.berth.events.RetryPolicy;
+import io.berth.events.StoreLimits;
 import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.Event;
@@ -57,6 +61,7 @@ class ReclaimerTest {
     private EventMachine machine;
     private long position;
     private long nowMs;
+    private int format = LogEntry.FORMAT;
 
     @BeforeAll
     static void loadLibrary() throws IOException {
@@ -77,7 +82,7 @@ class ReclaimerTest {
     private void apply(final Command command) {
         assertEquals(
                 List.of(Outcome.OK),
-                machine.apply(new LogEntry(LogEntry.FORMAT, 0, nowMs, nowMs, List.of(command))));
+                machine.apply(new LogEntry(format, 0, nowMs, nowMs, List.of(command))));
     }
 
     private void accept(final int count, final int length) throws IOException {
@@ -306,5 +311,46 @@ class ReclaimerTest {
         open();
 
         assertEquals(List.of(false, true), List.of(Files.exists(scratch), Files.exists(operators)));
+    }
+
+    /** If a replay accepted the refused event, the later entries would name the wrong events. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "failures", "arn:aws:sqs:eu-west-1:000000000000:records"})
+    void shouldDecideAsBeforeWhenTheLogIsReplayedOverADamagedPayload(final String destination)
+            throws IOException {
+        format = LogEntry.formatOf(4);
+        apply(new Command.SetLimits(new StoreLimits(100 * MB, MB, 80, 1_000)));
+        apply(
+                destination.isEmpty()
+                        ? new Command.SetDeadLetter(
+                                FUNCTION, "arn:aws:sqs:eu-west-1:000000000000:letters")
+                        : new Command.PutConfig(
+                                new InvokeConfig(
+                                        FUNCTION, RetryPolicy.DEFAULT, "", destination, 0)));
+        accept(1, MB / 2);
+        final LogEntry entry =
+                new LogEntry(
+                        format,
+                        0,
+                        0,
+                        0,
+                        List.of(
+                                new Command.Begin(1, 1),
+                                new Command.End(
+                                        1, 1, 1, RunResult.of(RunResult.Kind.NO_FUNCTION, "")),
+                                new Command.Accept(NewEvent.of(FUNCTION, new byte[1]))));
+        final List<Outcome> outcomes = List.of(Outcome.OK, Outcome.OK, Outcome.TENANT_FULL);
+        assertEquals(outcomes, machine.apply(entry));
+        final Counts counts = machine.view().counts("shop");
+        assertTrue(counts.bytes() > MB / 2 + files.store().get(Keys.payload(2)).length);
+
+        close();
+        open();
+        files.reclaimer().dropDamagedPayloads(losses::add);
+        damage(0);
+
+        assertEquals(outcomes, machine.apply(entry));
+        assertEquals(counts, machine.view().counts("shop"));
+        assertEquals(1, losses.size());
     }
 }
