@@ -1,5 +1,6 @@
 package io.berth.routes;
 
+import io.berth.aws.Arn;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,9 +30,6 @@ public record Site(
         String region) {
     public static final int MAX_ROUTES = 2_000;
     public static final int MAX_HOSTS = 20;
-
-    /** What a region may consist of, since it becomes part of ARNs and headers. */
-    public static final Pattern REGION = Pattern.compile("[\\w-]{1,64}");
 
     /**
      * What API Gateway sets for a whole API.
@@ -64,7 +62,7 @@ public record Site(
     public Site {
         HostNames.checkLabel(name);
         Objects.requireNonNull(api, "api");
-        if (!region.isEmpty() && !REGION.matcher(region).matches()) {
+        if (!region.isEmpty() && !Arn.isRegion(region)) {
             throw new IllegalArgumentException(
                     "'" + region + "' is not a region such as eu-west-1");
         }

@@ -186,7 +186,7 @@ final class Apis {
     }
 
     private String regionOf(final Api api) {
-        if (Site.REGION.matcher(stack.region()).matches()) {
+        if (Arn.isRegion(stack.region())) {
             return stack.region();
         }
         api.resource()
