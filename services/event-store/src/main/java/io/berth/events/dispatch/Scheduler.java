@@ -5,6 +5,7 @@ import io.berth.events.ScheduleInfo;
 import io.berth.events.state.Command;
 import io.berth.events.state.EventView;
 import io.berth.events.timetable.Timetable;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -60,8 +61,9 @@ public final class Scheduler {
     }
 
     /** Throws {@link IllegalArgumentException} if an older member could not fire the schedule. */
-    public static void requireSupported(final Schedule schedule, final int level) {
-        if (level < FULL_STEPS_LEVEL && Timetable.hasFullStep(schedule.expression())) {
+    public static void requireSupported(final String expression, final LevelSource level)
+            throws IOException {
+        if (Timetable.hasFullStep(expression) && level.get() < FULL_STEPS_LEVEL) {
             throw new IllegalArgumentException(
                     "A step of 60 minutes or 24 hours needs feature level "
                             + FULL_STEPS_LEVEL
@@ -135,5 +137,10 @@ public final class Scheduler {
             }
         }
         return times.after(low);
+    }
+
+    /** Finds the feature level, which may have to wait for other members. */
+    public interface LevelSource {
+        int get() throws IOException;
     }
 }

@@ -21,7 +21,6 @@ import io.berth.events.dispatch.DeadLetterSync;
 import io.berth.events.dispatch.Scheduler;
 import io.berth.events.sources.PollerSupervisor;
 import io.berth.events.state.Command;
-import io.berth.events.timetable.Timetable;
 import io.berth.events.wire.Operation;
 import java.io.IOException;
 import java.util.List;
@@ -152,9 +151,7 @@ final class SettingRoutes {
         if (schedule.target().isQueue()) {
             throw new IllegalArgumentException("the target of a schedule must be a function");
         }
-        if (Timetable.hasFullStep(schedule.expression())) {
-            Scheduler.requireSupported(schedule, routes.level());
-        }
+        Scheduler.requireSupported(schedule.expression(), routes::level);
         if (!routes.look(leader -> leader.clock().isKnown())) {
             throw new ControlException(
                     ControlException.BUSY,
