@@ -75,8 +75,7 @@ class KafkaFaultsTest extends OnKafka {
 
     @Test
     void shouldKeepARunningBatchWhenAFetchIsDenied() throws Exception {
-        create("denied", 1, "wait");
-        send("denied", 0, 1);
+        createFilled("denied", 1, "wait");
         mapThroughProxy("denied", "TRIM_HORIZON", ",'BatchSize':1");
         cluster.awaitEvents("denied", 1);
         final CountDownLatch fetches = new CountDownLatch(1);
@@ -102,8 +101,7 @@ class KafkaFaultsTest extends OnKafka {
 
     @Test
     void shouldRepeatNoBatchWhenSettingsChangeWhileCommitsFail() throws Exception {
-        create("changed", 1, "wait");
-        send("changed", 0, 5);
+        createFilled("changed", 5, "wait");
         mapThroughProxy("changed", "TRIM_HORIZON", ",'BatchSize':2");
         cluster.awaitEvents("changed", 1);
         proxy.disturb(ApiKeys.OFFSET_COMMIT, Fault.DENY);
@@ -136,8 +134,7 @@ class KafkaFaultsTest extends OnKafka {
             throws Exception {
         final String name = failing.name;
         final Queue<Fault> left = new ConcurrentLinkedQueue<>(FAULTS.subList(0, 3));
-        create(name, 1);
-        send(name, 0, 2);
+        createFilled(name, 2);
         proxy.faults =
                 kind ->
                         Objects.requireNonNullElse(
@@ -185,8 +182,7 @@ class KafkaFaultsTest extends OnKafka {
 
     @Test
     void shouldWaitForABrokerThatCommitsSlowly() throws Exception {
-        create("slow", 1);
-        send("slow", 0, 1);
+        createFilled("slow", 1);
         proxy.delayMs = 5_500;
         proxy.disturb(ApiKeys.OFFSET_COMMIT, Fault.DELAY);
         mapThroughProxy("slow", "TRIM_HORIZON", "");
@@ -197,8 +193,7 @@ class KafkaFaultsTest extends OnKafka {
 
     @Test
     void shouldReportFetchesThatTheClientRetriesInSilence() throws Exception {
-        create("silent", 1);
-        send("silent", 0, 1);
+        createFilled("silent", 1);
         proxy.disturb(ApiKeys.FETCH, Fault.LOSE_RESPONSE);
         mapThroughProxy("silent", "TRIM_HORIZON", "");
 

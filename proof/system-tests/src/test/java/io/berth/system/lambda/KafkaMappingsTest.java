@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,8 +65,7 @@ class KafkaMappingsTest extends OnKafka {
 
     @Test
     void shouldContinueFromTheFirstFailure() throws Exception {
-        create("partial", 1, "fail", "{\"batchItemFailures\":[{}]}", failure("partial", 1));
-        send("partial", 0, 5);
+        createFilled("partial", 5, "fail", "{\"batchItemFailures\":[{}]}", failure("partial", 1));
         map("partial", "TRIM_HORIZON", ",'BatchSize':3" + REPORTS);
         awaitCommitted("partial", 5);
         assertEquals(List.of("0 1 2", "0 1 2", "0 1 2", "1 2", "3 4"), offsets("partial"));
@@ -98,8 +96,7 @@ class KafkaMappingsTest extends OnKafka {
 
     @Test
     void shouldKeepARecordThatIsGivenUpAsAFailedEvent() throws Exception {
-        create("poison", 1, failure("poison", 1), failure("poison", 1));
-        send("poison", 0, 3);
+        createFilled("poison", 3, failure("poison", 1), failure("poison", 1));
         map("poison", "TRIM_HORIZON", ",'BatchSize':3,'MaximumRetryAttempts':1" + REPORTS);
         awaitCommitted("poison", 3);
         final EventInfo kept =
@@ -143,19 +140,16 @@ class KafkaMappingsTest extends OnKafka {
 
     private static KafkaProducer<byte[], byte[]> compressingProducer(final String codec) {
         final Map<String, Object> settings =
-                new HashMap<>(BrokerProcess.login(BrokerProcess.PASSWORD));
-        settings.putAll(
-                Map.of(
-                        "bootstrap.servers",
-                        broker.address(),
-                        "compression.type",
-                        codec,
-                        "max.request.size",
-                        256 << 20,
-                        "buffer.memory",
-                        256 << 20,
-                        "batch.size",
-                        900_000));
+                clientSettings(
+                        Map.of(
+                                "compression.type",
+                                codec,
+                                "max.request.size",
+                                256 << 20,
+                                "buffer.memory",
+                                256 << 20,
+                                "batch.size",
+                                900_000));
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -230,8 +224,7 @@ class KafkaMappingsTest extends OnKafka {
 
     @Test
     void shouldGiveUpOnlyTheRecordThatNoEventCanHold() throws Exception {
-        create("oversized", 1);
-        send("oversized", 0, 1);
+        createFilled("oversized", 1);
         try (KafkaProducer<byte[], byte[]> out = compressingProducer("zstd")) {
             out.send(new ProducerRecord<>("oversized", new byte[150 << 20])).get();
         }
@@ -324,8 +317,7 @@ class KafkaMappingsTest extends OnKafka {
 
     @Test
     void shouldGiveUpAnOldRecordInTheMiddleOfABatch() throws Exception {
-        create("aged", 1);
-        send("aged", 0, 1);
+        createFilled("aged", 1);
         sendDated("aged", -3_600_000);
         send("aged", 0, 1);
         map("aged", "TRIM_HORIZON", ",'MaximumRecordAgeInSeconds':600");
@@ -339,10 +331,7 @@ class KafkaMappingsTest extends OnKafka {
     void shouldDeliverOnlyCommittedTransactionsAndLeaveNoLag() throws Exception {
         create("atomic", 1);
         map("atomic", "TRIM_HORIZON", ",'BatchSize':1");
-        final Map<String, Object> settings =
-                new HashMap<>(BrokerProcess.login(BrokerProcess.PASSWORD));
-        settings.putAll(
-                Map.of("bootstrap.servers", broker.address(), "transactional.id", "atomic"));
+        final Map<String, Object> settings = clientSettings(Map.of("transactional.id", "atomic"));
         try (KafkaProducer<String, String> out =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             out.initTransactions();
@@ -364,8 +353,7 @@ class KafkaMappingsTest extends OnKafka {
     @Test
     void shouldWarnOfRecordsThatKafkaDeletedBeforeTheyWereRead() throws Exception {
         final TopicPartition partition = new TopicPartition("expired", 0);
-        create("expired", 1);
-        send("expired", 0, 5);
+        createFilled("expired", 5);
         admin.alterConsumerGroupOffsets("expired", Map.of(partition, new OffsetAndMetadata(1)))
                 .all()
                 .get();
@@ -384,8 +372,7 @@ class KafkaMappingsTest extends OnKafka {
     @Tag("release")
     @Test
     void shouldReadARecreatedTopicAndAnAddedPartitionFromTheirBeginnings() throws Exception {
-        create("reborn", 1);
-        send("reborn", 0, 1);
+        createFilled("reborn", 1);
         final String mapping = map("reborn", "TRIM_HORIZON", ",'BatchSize':1");
         awaitCommitted("reborn", 1);
         admin.deleteTopics(List.of("reborn")).all().get();

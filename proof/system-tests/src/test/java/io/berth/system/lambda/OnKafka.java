@@ -37,9 +37,7 @@ abstract class OnKafka {
         cluster = new SourceCluster();
         logIn(BrokerProcess.PASSWORD);
         broker.awaitListening();
-        final Map<String, Object> settings =
-                new HashMap<>(BrokerProcess.login(BrokerProcess.PASSWORD));
-        settings.put("bootstrap.servers", broker.address());
+        final Map<String, Object> settings = clientSettings(Map.of());
         admin = Admin.create(settings);
         producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
@@ -117,5 +115,19 @@ abstract class OnKafka {
         return cluster.events(function).stream()
                 .map(event -> String.join(" ", event.findValuesAsText("offset")))
                 .toList();
+    }
+
+    static Map<String, Object> clientSettings(final Map<String, Object> more) {
+        final Map<String, Object> settings = new HashMap<>(more);
+        settings.putAll(BrokerProcess.login(BrokerProcess.PASSWORD));
+        settings.put("bootstrap.servers", broker.address());
+        return settings;
+    }
+
+    /** Does the same as {@link #create} for one partition, and sends records to it. */
+    static void createFilled(final String name, final int records, final String... script)
+            throws Exception {
+        create(name, 1, script);
+        send(name, 0, records);
     }
 }

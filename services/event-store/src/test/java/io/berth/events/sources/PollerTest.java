@@ -3,8 +3,6 @@ package io.berth.events.sources;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.aws.Arn;
-import io.berth.control.FunctionCapacity;
-import io.berth.events.Broker;
 import io.berth.events.Mapping;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
@@ -18,20 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,20 +45,13 @@ import software.amazon.awssdk.services.sqs.model.ReceiveMessageResponse;
  * function.
  */
 @Timeout(60)
-class PollerTest implements BatchTarget {
-    private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+class PollerTest extends PlayedTarget {
+
     private static final RunResult THROTTLED = RunResult.of(RunResult.Kind.NOT_RUN, "throttled");
 
-    private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
     private final Queue<RunResult> results = new ConcurrentLinkedQueue<>();
     private final Queue<Outcome> keepings = new ConcurrentLinkedQueue<>();
     private final Pollers.Shared shared = new Pollers.Shared(this, seen::add);
-    private Poller poller;
-
-    @AfterEach
-    void stop() {
-        poller.abandon();
-    }
 
     @ParameterizedTest
     @CsvSource(
@@ -165,23 +149,6 @@ class PollerTest implements BatchTarget {
                 "{\"batchItemFailures\":[{\"itemIdentifier\":" + item + "}]}");
     }
 
-    private void expect(final String... steps) throws InterruptedException {
-        for (final String step : steps) {
-            assertEquals(step, seen.take());
-        }
-    }
-
-    private static Mapping mappingOf(final Mapping.Source source, final int retries) {
-        return new Mapping(
-                UUID.randomUUID(),
-                Target.of("t", "f"),
-                source,
-                new Mapping.Batching(3, 0, true, Mapping.UNLIMITED, retries, Mapping.UNLIMITED),
-                true,
-                "",
-                0);
-    }
-
     private void pollQueue(final String name) {
         poller =
                 new SqsPoller(
@@ -210,48 +177,16 @@ class PollerTest implements BatchTarget {
                         }
                     }
                 };
-        topic.updatePartitions(
-                "orders",
-                List.of(new PartitionInfo("orders", 0, new Node(1, "127.0.0.1", 9), null, null)));
-        topic.updateBeginningOffsets(Map.of(PARTITION, 0L));
-        topic.updateEndOffsets(Map.of(PARTITION, 3L));
-        topic.schedulePollTask(
-                () ->
-                        IntStream.range(0, 3)
-                                .forEach(
-                                        offset ->
-                                                topic.addRecord(
-                                                        new ConsumerRecord<>(
-                                                                "orders", 0, offset, null, null))));
+        fill(topic, 3);
         poller =
                 new KafkaPoller(
-                        mappingOf(
-                                        new Mapping.Source(
-                                                Broker.Kind.KAFKA,
-                                                "127.0.0.1:9",
-                                                "orders",
-                                                "group",
-                                                Mapping.Source.OLDEST),
-                                        retries)
-                                .withFilters(List.of(filters)),
-                        null,
-                        shared) {
+                        mappingOf(TOPIC, retries).withFilters(List.of(filters)), null, shared) {
                     @Override
                     MockConsumer<ByteBuffer, ByteBuffer> connect() {
                         return topic;
                     }
                 };
         poller.startAfter(null);
-    }
-
-    @Override
-    public FunctionCapacity capacity(final Target target) {
-        return FunctionCapacity.MISSING;
-    }
-
-    @Override
-    public CompletableFuture<Boolean> stopsLoops(final Target target) {
-        return CompletableFuture.completedFuture(true);
     }
 
     @Override
