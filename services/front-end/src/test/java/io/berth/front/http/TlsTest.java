@@ -2,6 +2,7 @@ package io.berth.front.http;
 
 import static io.berth.front.http.Peer.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +21,7 @@ import io.berth.front.host.Hosts;
 import io.berth.front.trace.TraceSettings;
 import io.berth.front.warmup.FrontCallPath;
 import io.berth.metrics.MetricsServer;
+import io.berth.testing.Eventually;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +40,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -335,15 +336,16 @@ class TlsTest {
                                 + (double) certificateFaulty,
                         "berth_front_certificate_expiry_timestamp_seconds "
                                 + (double) expected.getNotAfter().toInstant().getEpochSecond());
-        final long deadlineNs = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (true) {
-            final String metrics = new String(MetricsServer.scrape(frontEnd), UTF_8);
-            if (metrics.lines().toList().containsAll(wanted)) {
-                return;
-            }
-            assertTrue(System.nanoTime() < deadlineNs, () -> wanted + " is not in " + metrics);
-            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-        }
+        Eventually.await(
+                Duration.ofSeconds(20),
+                () -> wanted + " in " + metricsOf(frontEnd),
+                () -> metricsOf(frontEnd).containsAll(wanted));
+    }
+
+    private static List<String> metricsOf(final FrontEnd frontEnd) {
+        return new String(assertDoesNotThrow(() -> MetricsServer.scrape(frontEnd)), UTF_8)
+                .lines()
+                .toList();
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.berth.front.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,8 +10,10 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
+import io.berth.testing.Eventually;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
@@ -85,20 +87,22 @@ class SpanSenderTest implements Monitored {
         export.close();
     }
 
-    private int metric(final String name) throws IOException {
+    private int metric(final String name) {
         final Matcher line =
                 Pattern.compile("(?m)^" + Pattern.quote(name) + " (\\d+)")
-                        .matcher(new String(MetricsServer.scrape(this), UTF_8));
+                        .matcher(
+                                new String(
+                                        assertDoesNotThrow(() -> MetricsServer.scrape(this)),
+                                        UTF_8));
         assertTrue(line.find(), name);
         return Integer.parseInt(line.group(1));
     }
 
-    private void awaitMetric(final String name, final int expected) throws IOException {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (metric(name) != expected && System.nanoTime() - deadlineNs < 0) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
-        assertEquals(expected, metric(name), log::toString);
+    private void awaitMetric(final String name, final int expected) {
+        Eventually.await(
+                Duration.ofSeconds(30),
+                () -> name + " is " + metric(name) + ", not " + expected + ": " + log,
+                () -> metric(name) == expected);
     }
 
     @Test

@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.testing.Eventually;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.SandboxListener;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -96,11 +97,11 @@ class ExitingFunctionTest {
             Peers.begin(
                     sandboxes,
                     Peers.run(1, 0, 10, 110, 60_000_000_000L, new UnsafeBuffer(new byte[1]), 0, 1));
-            while (host.gone.getCount() > 0) {
-                if (sandboxes.poll(System.nanoTime(), host) == 0) {
-                    LockSupport.parkNanos(1_000_000);
-                }
-            }
+            Eventually.await(
+                    Duration.ofSeconds(60),
+                    () -> "the end of the sandbox",
+                    () -> sandboxes.poll(System.nanoTime(), host),
+                    () -> host.gone.getCount() == 0);
         }
 
         private void onShutdown() {
