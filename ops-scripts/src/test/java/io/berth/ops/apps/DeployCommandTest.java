@@ -142,4 +142,25 @@ class DeployCommandTest {
                 stored, ReleaseFile.JSON.readTree(ReleaseFile.JSON.writeValueAsBytes(release)));
         assertEquals(Optional.empty(), ReleaseFile.parse(new byte[] {1, 2}));
     }
+
+    @ParameterizedTest
+    @CsvSource({"orders,true", "returns,false"})
+    void shouldRefuseDifferentFiltersOnlyForAMappingThatIsDeclaredTwice(
+            final String second, final boolean isRefused) throws IOException {
+        final String event =
+                "{Type: SQS, Properties: {Queue: 'arn:aws:sqs:us-east-1:000000000000:%s', FilterCriteria: {Filters: [{Pattern: '{\"body\":[\"%s\"]}'}]}}}";
+        write(
+                "python3.12",
+                "Events: {A: %s, B: %s}"
+                        .formatted(event.formatted("orders", "a"), event.formatted(second, "b")));
+        Files.createFile(Files.createDirectory(dir.resolve("src")).resolve("app.py"));
+
+        deploy("--dry-run");
+
+        assertSaid(second + " to app-Main");
+        assertEquals(
+                isRefused,
+                said.toString(UTF_8).contains("it is declared twice with different filters"),
+                said::toString);
+    }
 }

@@ -93,12 +93,16 @@ class ApplicationsTest {
 
     /** Returns the status and the body. Java's HTTP client cannot set the header Host. */
     private static String send(final String host, final String request) {
+        return send(host, request, "");
+    }
+
+    private static String send(final String host, final String request, final String body) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) LIMIT.toMillis());
             socket.getOutputStream()
                     .write(
-                            "%s HTTP/1.1\r\nHost: %s:%s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
-                                    .formatted(request, host, port)
+                            "%s HTTP/1.1\r\nHost: %s:%s\r\nContent-Length: %s\r\nConnection: close\r\n\r\n%s"
+                                    .formatted(request, host, port, body.length(), body)
                                     .getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8)
                     .replaceFirst("(?s)HTTP/1.1 (\\d+).*?\r\n\r\n", "$1 ");
@@ -204,6 +208,12 @@ class ApplicationsTest {
                         "/2019-09-25/functions/abroad/event-invoke-config/list")) {
             assertHas(api(path).toString(), arn);
         }
+        assertHas(
+                send(
+                        "127.0.0.1",
+                        "POST /2015-03-31/functions/abroad/policy",
+                        "{\"StatementId\":\"s\",\"Action\":\"lambda:*\",\"Principal\":\"*\"}"),
+                arn);
         assertHas(api("/schedules/cleanup").at("/Target/Arn").asText(), ":eu-west-1:");
         assertTrue(
                 Await.until(

@@ -120,8 +120,7 @@ final class PolicyRoutes {
                 : function.idOf(function.note(POLICY));
     }
 
-    private static ObjectNode statement(
-            final String id, final FunctionName name, final Input input) {
+    static ObjectNode statement(final String id, final FunctionName name, final Input input) {
         final ObjectNode statement = Json.object().put("Sid", id).put("Effect", "Allow");
         statement
                 .putPOJO("Principal", principal(input.text("Principal", LONGEST)))
