@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Peer;
+import io.berth.front.http.TrustedProxies;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Cors;
@@ -267,5 +268,28 @@ class ApiContractsTest {
                         .get("x-amzn-RequestId");
         assertNotEquals(chosen, id);
         assertEquals(List.of(id), front.fields(0, "/requestContext/requestId"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "V1,identity,127.0.0.1,192.0.2.7",
+        "V2,http,127.0.0.1,192.0.2.7",
+        "V2,http,192.0.2.1,127.0.0.1"
+    })
+    void shouldGiveAFunctionTheCallersAddressOnlyBehindATrustedProxy(
+            final PayloadFormat format,
+            final String part,
+            final String trusted,
+            final String source)
+            throws IOException {
+        front.close();
+        front =
+                new ServedHosts(
+                        Hosts.LOCAL,
+                        new LoopbackAuthenticator(),
+                        server -> server.trust(TrustedProxies.parse(trusted)));
+        put(ApiKind.HTTP, open(format));
+        front.ask("GET /a", "", "X-Forwarded-For: 192.0.2.7");
+        assertEquals(List.of(source), front.fields(0, "/requestContext/" + part + "/sourceIp"));
     }
 }

@@ -12,6 +12,7 @@ import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.gateway.Gateway;
 import io.berth.front.gateway.ServedSite;
 import io.berth.front.http.Authenticator;
+import io.berth.front.http.HttpServer;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Response;
@@ -39,6 +40,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A front end with tenants' hosts, whose functions return what a test tells them to. */
@@ -68,6 +70,11 @@ final class ServedHosts implements Invoker, AutoCloseable {
                     LeaderWatch.OFF);
 
     ServedHosts(final Hosts hosts, final Authenticator gate) throws IOException {
+        this(hosts, gate, server -> {});
+    }
+
+    ServedHosts(final Hosts hosts, final Authenticator gate, final Consumer<HttpServer> setUp)
+            throws IOException {
         final Routes routes = new Routes();
         routes.add(
                         "GET",
@@ -105,7 +112,7 @@ final class ServedHosts implements Invoker, AutoCloseable {
                         urls,
                         gate instanceof LoopbackAuthenticator)
                 .addTo(routes);
-        served = new Served(routes, gate, Served.ROOMY);
+        served = new Served(routes, gate, Served.ROOMY, setUp);
     }
 
     private Set<String> listTenants() {

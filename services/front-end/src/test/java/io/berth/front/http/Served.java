@@ -25,7 +25,7 @@ public final class Served implements AutoCloseable {
         this(routes, gate, limits, any -> {});
     }
 
-    Served(
+    public Served(
             final Routes routes,
             final Authenticator gate,
             final HttpLimits limits,
