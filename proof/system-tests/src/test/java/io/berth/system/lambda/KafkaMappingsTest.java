@@ -31,8 +31,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @Tag("concurrent")
 @Timeout(240)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KafkaMappingsTest extends OnKafka {
     private static final String REPORTS = ",'FunctionResponseTypes':['ReportBatchItemFailures']";
 
@@ -241,6 +245,11 @@ class KafkaMappingsTest extends OnKafka {
                         .toList());
     }
 
+    /**
+     * It runs last, because a restart of the pollers' process could repeat a batch of the next
+     * test.
+     */
+    @Order(Integer.MAX_VALUE)
     @Test
     void shouldFailOnlyTheMappingWhoseRecordExceedsTheHeap() throws Exception {
         create("huge", 1);
