@@ -24,6 +24,7 @@
     <module>libraries/isolation</module>
     <module>client</module>
     <module>libraries/code-store</module>
+    <module>libraries/authority</module>
     <module>cluster-node</module>
     <module>libraries/function-api</module>
     <module>libraries/event-client</module>
@@ -35,6 +36,7 @@
     <module>services/worker</module>
     <module>services/front-end</module>
     <module>services/event-store</module>
+    <module>services/registry</module>
     <module>ops-scripts</module>
     <module>proof/history</module>
     <module>proof/simulation</module>
@@ -74,6 +76,8 @@
     <rocksdb.classifier/>
     <!-- Filter patterns of CloudWatch Logs: regular expressions in linear time, whatever a tenant writes. -->
     <re2j.version>1.8</re2j.version>
+    <!-- The JDK can read certificates, but has no public API that creates one. -->
+    <bouncycastle.version>1.87</bouncycastle.version>
     <!-- Caches that evict by size and age, instead of emptying themselves when full. -->
     <caffeine.version>3.3.1</caffeine.version>
     <!-- Schedules: parses the fields of cron expressions, with L, W and #. -->
@@ -110,6 +114,8 @@
       <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>authority</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>

@@ -17,6 +17,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>media-driver</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>control</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>authority</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <!-- The overview for "berth top"; loaded when one is asked for. -->

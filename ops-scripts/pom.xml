@@ -15,6 +15,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

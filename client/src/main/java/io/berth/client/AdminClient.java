@@ -321,10 +321,13 @@ public final class AdminClient implements AutoCloseable {
 
     /** Returns all tenants. */
     public List<TenantInfo> listTenants() {
-        return questions.pages(
-                "list tenants",
-                cursor -> questions.begin(new ListTenantsEncoder()).cursor(cursor),
-                TenantPageDecoder.TEMPLATE_ID);
+        final List<TenantInfo> tenants =
+                questions.pages(
+                        "list tenants",
+                        cursor -> questions.begin(new ListTenantsEncoder()).cursor(cursor),
+                        TenantPageDecoder.TEMPLATE_ID);
+        tenants.removeIf(tenant -> tenant.name().equals(NameText.CLUSTER_TENANT));
+        return tenants;
     }
 
     /** Returns the current policy. */

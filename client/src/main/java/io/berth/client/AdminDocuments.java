@@ -50,7 +50,9 @@ public final class AdminDocuments {
                 "tenant",
                 tenant,
                 NameText.tenantFault(tenant),
-                () -> client.describeTenant(tenant) != null);
+                () ->
+                        tenant.equals(NameText.CLUSTER_TENANT)
+                                || client.describeTenant(tenant) != null);
         if (client.featureLevel() < FEATURE_LEVEL) {
             return new AdminReply(0, 0, RejectReason.UNSUPPORTED_VERSION);
         }

@@ -175,14 +175,13 @@ final class AccessControl {
     /** Returns whether the session may see this tenant's calls. */
     boolean sees(final long sessionId, final String tenant) {
         final SessionRights rights = rightsOf(sessionId);
-        return rights.mayDoEverything()
-                || !rights.isShut() && rights.grant().tenants().contains(tenant);
+        return rights.mayDoEverything() || !rights.isShut() && rights.grant().covers(tenant);
     }
 
     private void hideOthers(final EgressMessage answer) {
         final SessionRights rights = rightsOf(answer.sessionId);
         if (!rights.mayDoEverything()) {
-            Permissions.hideOthers(rights.isShut() ? List.of() : rights.grant().tenants(), answer);
+            Permissions.hideOthers(rights.isShut() ? null : rights.grant(), answer);
         }
     }
 

@@ -151,7 +151,7 @@ final class Permissions {
 
     /** A null tenant is allowed: the target does not exist, and the response will report that. */
     private static boolean has(final Grant grant, final String tenant) {
-        return tenant == null || grant.tenants().contains(tenant);
+        return tenant == null || grant.covers(tenant);
     }
 
     /** Returns the tenant that owns the function or invocation named in the message. */
@@ -215,18 +215,18 @@ final class Permissions {
         }
     }
 
-    /** Removes the items of all other tenants from a page of results. */
-    static void hideOthers(final List<String> tenants, final EgressMessage answer) {
+    /** Removes the items of all other tenants from a page of results. A null grant sees none. */
+    static void hideOthers(final Grant grant, final EgressMessage answer) {
         if (answer instanceof TenantPage page) {
-            page.items.removeIf(one -> !tenants.contains(one.name()));
+            page.items.removeIf(one -> grant == null || !grant.covers(one.name()));
         } else if (answer instanceof FunctionPage page) {
-            page.items.removeIf(one -> !tenants.contains(one.settings().tenant()));
+            page.items.removeIf(one -> grant == null || !grant.covers(one.settings().tenant()));
             final List<Long> shown = page.items.stream().map(one -> one.functionId()).toList();
             if (page.preface != null) {
                 page.preface.functions().removeIf(one -> !shown.contains(one.functionId()));
             }
         } else if (answer instanceof InvocationPage page) {
-            page.items.removeIf(one -> !tenants.contains(one.tenant()));
+            page.items.removeIf(one -> grant == null || !grant.covers(one.tenant()));
             final List<Long> shown = page.items.stream().map(one -> one.invocationId()).toList();
             if (page.preface != null) {
                 page.preface.bookings().removeIf(one -> !shown.contains(one.invocationId()));

@@ -30,12 +30,16 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.repair.ExternalState;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.repeat.AttemptQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /** A node of the placement cluster, with its control routes and metrics. */
 final class PlacementMember implements GroupMember {
     private final NodeConfiguration configuration;
     private final NodeMonitor monitor;
+    private final List<NodeExtension> extensions = new ArrayList<>();
     private final Consumer<PlacementContext> customiser;
 
     PlacementMember(
@@ -68,6 +72,12 @@ final class PlacementMember implements GroupMember {
     }
 
     @Override
+    public void open(final ControlServer control, final Consumer<String> log) {
+        ServiceLoader.load(NodeExtension.class).forEach(extensions::add);
+        extensions.forEach(extension -> extension.open(configuration, control, log));
+    }
+
+    @Override
     public void serve(final GroupContext context, final ControlServer control) {
         final CodeKeeper code = context.code().orElseThrow();
         final ServiceWindow window = context.window();
@@ -88,6 +98,7 @@ final class PlacementMember implements GroupMember {
         control.route(ActivityQuery.PATH, new ActivityRoute(window));
         control.route(ProvisionedMemory.PATH, new ProvisionedRoute(window));
         control.route(NodeAccess.LIST_PATH, context.access()::serveList);
+        extensions.forEach(extension -> extension.serve(context, control));
         control.admitBy(context.access());
         monitor.watch(context.integrity(), code);
         monitor.watch(window);
@@ -97,6 +108,13 @@ final class PlacementMember implements GroupMember {
     @Override
     public void stop() {
         monitor.watch(null);
+        close();
+    }
+
+    @Override
+    public void close() {
+        extensions.forEach(NodeExtension::close);
+        extensions.clear();
     }
 
     @Override

@@ -14,6 +14,9 @@ import java.util.TreeSet;
  */
 public record Grant(
         String name, PublicKey key, KeyRole role, List<String> tenants, KeyState state) {
+    /** Stands for all present and future tenants. Nodes below feature level 4 may not know it. */
+    public static final String ALL_TENANTS = "/all";
+
     private static final int MAX_TENANT_BYTES = 512;
 
     /**
@@ -70,6 +73,12 @@ public record Grant(
     /** Returns the tenants separated by newlines, as messages carry them. */
     public String tenantLines() {
         return String.join("\n", tenants);
+    }
+
+    /** Whether the holder is a caller or an owner of this tenant. */
+    public boolean covers(final String tenant) {
+        return tenants.contains(tenant)
+                || tenants.contains(ALL_TENANTS) && !tenant.equals(NameText.CLUSTER_TENANT);
     }
 
     public boolean isWithdrawn() {

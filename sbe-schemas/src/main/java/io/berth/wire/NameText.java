@@ -11,6 +11,12 @@ public final class NameText {
     /** The maximum length of a name in UTF-8. */
     public static final int MAX_BYTES = 64;
 
+    /**
+     * The tenant whose document holds the cluster's own settings. No user can create a name with
+     * '/'.
+     */
+    public static final String CLUSTER_TENANT = "/cluster";
+
     /** Control and format characters, and white space other than the plain space. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Z}&&[^ ]]");
 

@@ -55,12 +55,14 @@ public final class AuditRoute implements ControlRoute {
         if (grant == null || grant.mayDoEverything()) {
             return asked.isEmpty() ? tenant -> true : asked::equals;
         }
-        if (grant.role() != KeyRole.OWNER || !asked.isEmpty() && !grant.tenants().contains(asked)) {
+        if (grant.role() != KeyRole.OWNER || !asked.isEmpty() && !grant.covers(asked)) {
             throw new ControlException(
                     ControlException.REFUSED,
                     "this needs the key of an operator or of an owner of the tenant: pass its"
                             + " file with --key or BERTH_KEY");
         }
-        return asked.isEmpty() ? grant.tenants()::contains : asked::equals;
+        return asked.isEmpty()
+                ? tenant -> !tenant.isEmpty() && grant.covers(tenant)
+                : asked::equals;
     }
 }

@@ -32,6 +32,9 @@ public interface GroupMember extends Monitored, AutoCloseable {
         return new GroupContext(configuration());
     }
 
+    /** Is called once the control port is open, before the member has any state. */
+    default void open(final ControlServer control, final Consumer<String> log) {}
+
     /** Changes the context before the launch. */
     default void configure(final GroupContext context) {}
 

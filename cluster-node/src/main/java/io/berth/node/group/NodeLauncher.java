@@ -153,6 +153,7 @@ public final class NodeLauncher {
             final ProcessLog log) {
         final NodeConfiguration configuration = member.configuration();
         Membership.check(configuration, log);
+        member.open(control, log);
         NodeRejoin.run(configuration, member.externalState(log), log, stopRequested::get);
         if (stopRequested.get()) {
             // An interrupted rejoin may have left the node without data, so it must not vote.

@@ -153,6 +153,12 @@ public final class ClusterDirectory {
                 : state.tenants.get(tenant, TenantTable.CODE_QUOTA_MB);
     }
 
+    /** Returns the digest of a tenant's document, or an empty string if there is none. */
+    public String document(final String tenantName) {
+        final int tenant = state.tenantsByName.getValue(tenantName);
+        return tenant == TenantTable.NONE ? "" : state.tenants.document(tenant);
+    }
+
     /** Returns the cluster epoch, which a restore raises. */
     public int cellEpoch() {
         return state.cellEpoch();

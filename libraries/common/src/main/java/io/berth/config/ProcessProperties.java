@@ -36,6 +36,7 @@ public final class ProcessProperties {
     private final Set<String> known = new TreeSet<>();
     private final Map<String, Setting> inForce = new TreeMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private Path source = Path.of("settings");
 
     /**
      * A value and its source.
@@ -71,6 +72,7 @@ public final class ProcessProperties {
             final ProcessProperties properties =
                     new ProcessProperties(settings.entries(), environment, system);
             properties.warnings.addAll(settings.warnings());
+            properties.source = path;
             return properties;
         } catch (final NoSuchFileException e) {
             throw new ConfigurationException("configuration file " + path + " does not exist");
@@ -193,6 +195,14 @@ public final class ProcessProperties {
     public Path requiredPath(final String key, final String what) {
         requiredText(key, what);
         return path(key);
+    }
+
+    /**
+     * Returns an absolute path, by default that of the file with this name next to the settings.
+     */
+    public Path pathOrSibling(final String key, final String name) {
+        final Path given = path(key);
+        return (given == null ? source.resolveSibling(name) : given).toAbsolutePath().normalize();
     }
 
     public String text(final String key, final String defaultValue) {

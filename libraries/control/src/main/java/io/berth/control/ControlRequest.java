@@ -1,6 +1,7 @@
 package io.berth.control;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.wire.Grant;
 import java.io.IOException;
@@ -32,15 +33,13 @@ public final class ControlRequest {
     /** Throws unless the key belongs to an owner of the tenant or to an operator. */
     public void requireOwner(final String tenant) throws ControlException {
         require(
-                known -> known.role() == KeyRole.OWNER && known.tenants().contains(tenant),
+                known -> known.role() == KeyRole.OWNER && known.covers(tenant),
                 "the key of an owner of tenant " + tenant);
     }
 
     /** Throws unless the key belongs to a caller or owner of the tenant, or to an operator. */
     public void requireCaller(final String tenant) throws ControlException {
-        require(
-                known -> known.tenants().contains(tenant),
-                "the key of a caller of tenant " + tenant);
+        require(known -> known.covers(tenant), "the key of a caller of tenant " + tenant);
     }
 
     /** Throws unless the key belongs to this worker or to an operator. */
@@ -56,6 +55,18 @@ public final class ControlRequest {
             throw new ControlException(
                     ControlException.REFUSED,
                     "this needs " + key + ": pass its file with --key or BERTH_KEY");
+        }
+    }
+
+    /**
+     * Throws unless nobody else can read the response, because it uses TLS or stays on this host.
+     */
+    public void requirePrivate() throws ControlException {
+        if (!(exchange instanceof HttpsExchange)
+                && !exchange.getRemoteAddress().getAddress().isLoopbackAddress()) {
+            throw new ControlException(
+                    ControlException.REFUSED,
+                    "this needs TLS between the hosts: turn it on as docs/operate/encryption.md describes");
         }
     }
 

@@ -82,12 +82,14 @@ class LayersTest {
             templates     BASE code-store event-client http-routes
             catalog       BASE client code-store event-client http-routes
             deployments   BASE client code-store event-client http-routes catalog templates
-            cluster-node  BASE code-store
+            authority     BASE
+            cluster-node  BASE code-store authority
+            registry      BASE client code-store event-client http-routes catalog authority cluster-node
             worker        BASE client code-store event-client function-api isolation
             front-end     BASE client code-store event-client http-routes catalog invoker
-            event-store   BASE client code-store event-client invoker cluster-node
+            event-store   BASE client code-store event-client invoker authority cluster-node
             ops-scripts   BASE client code-store event-client http-routes catalog templates
-            ops-scripts   deployments isolation cluster-node worker front-end event-store
+            ops-scripts   deployments isolation authority cluster-node worker front-end event-store registry
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history

@@ -2,6 +2,7 @@ package io.berth.front.access;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.TextFile;
+import io.berth.tls.PemFile;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;

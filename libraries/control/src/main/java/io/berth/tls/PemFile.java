@@ -1,4 +1,4 @@
-package io.berth.front.access;
+package io.berth.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,10 +21,11 @@ import java.util.regex.Pattern;
  * The certificates and the private key in the text of a PEM file. Keys may be in PKCS #8, or in the
  * older forms for RSA (PKCS #1) and elliptic curves (SEC 1), which Java does not read by itself.
  */
-final class PemFile {
+public final class PemFile {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
     private static final String PRIVATE_KEY = "PRIVATE KEY";
+    private static final int LINE_LENGTH = 64;
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 0x04;
     private static final int LONG_LENGTH = 0x80;
@@ -33,17 +34,17 @@ final class PemFile {
     private final String text;
     private final List<MatchResult> blocks;
 
-    PemFile(final String text) {
+    public PemFile(final String text) {
         this.text = text;
         blocks = BLOCK.matcher(text).results().toList();
     }
 
     /** Returns false if a block lacks its END line, for example while the file is being written. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return text.split("-----BEGIN ", -1).length - 1 == blocks.size();
     }
 
-    List<X509Certificate> certificates() throws GeneralSecurityException {
+    public List<X509Certificate> certificates() throws GeneralSecurityException {
         final CertificateFactory factory = CertificateFactory.getInstance("X.509");
         final List<X509Certificate> certificates = new ArrayList<>();
         for (final MatchResult block : blocks) {
@@ -57,17 +58,43 @@ final class PemFile {
         return certificates;
     }
 
-    boolean hasKey() {
+    /** Returns the content of the first block with this label, or no bytes if there is none. */
+    public byte[] block(final String label) throws GeneralSecurityException {
+        for (final MatchResult block : blocks) {
+            if (block.group(1).equals(label)) {
+                return bytes(block);
+            }
+        }
+        return new byte[0];
+    }
+
+    public static String format(final String label, final byte[] content) {
+        return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+                .formatted(
+                        label,
+                        Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'})
+                                .encodeToString(content));
+    }
+
+    public static String format(final X509Certificate certificate) {
+        try {
+            return format("CERTIFICATE", certificate.getEncoded());
+        } catch (final GeneralSecurityException ex) {
+            throw new IllegalArgumentException(ex);
+        }
+    }
+
+    public boolean hasKey() {
         return keyBlock() != null;
     }
 
-    boolean isKeyEncrypted() {
+    public boolean isKeyEncrypted() {
         return keyBlock().group(1).startsWith("ENCRYPTED")
                 || keyBlock().group(2).contains("Proc-Type:");
     }
 
     /** Parses the private key, assuming that it has the algorithm of {@code publicKey}. */
-    PrivateKey keyLike(final PublicKey publicKey) throws GeneralSecurityException {
+    public PrivateKey keyLike(final PublicKey publicKey) throws GeneralSecurityException {
         final MatchResult block = keyBlock();
         final byte[] pkcs8 =
                 block.group(1).equals(PRIVATE_KEY)

@@ -1,0 +1,150 @@
+package io.berth.authority;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.UUID;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+
+/** Issues the cluster's certificates. Bouncy Castle encodes them, and the JDK signs them. */
+public final class Issuer {
+    private static final Duration AUTHORITY_LIFE = Duration.ofDays(30 * 365);
+
+    /** A new certificate is already valid on a host whose clock is this far behind. */
+    private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+
+    private static final int SERIAL_BITS = 127;
+
+    private Issuer() {}
+
+    /** Returns a key pair on the curve P-256, which browsers accept too. */
+    public static KeyPair newKeyPair() throws IOException {
+        try {
+            final KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            return generator.generateKeyPair();
+        } catch (final GeneralSecurityException ex) {
+            throw failure(ex);
+        }
+    }
+
+    /** Returns a server's certificate for these host names and IP addresses. */
+    public static X509Certificate issue(
+            final MasterKey master,
+            final PublicKey key,
+            final List<String> names,
+            final Duration life)
+            throws IOException {
+        final GeneralName[] alternatives =
+                names.stream()
+                        .map(
+                                name ->
+                                        new GeneralName(
+                                                IPAddress.isValid(name)
+                                                        ? GeneralName.iPAddress
+                                                        : GeneralName.dNSName,
+                                                name))
+                        .toArray(GeneralName[]::new);
+        try {
+            return sign(
+                    begin(
+                                    master.authority().getSubjectX500Principal(),
+                                    new X500Principal("O=Berth"),
+                                    key,
+                                    life)
+                            .addExtension(
+                                    Extension.basicConstraints, true, new BasicConstraints(false))
+                            .addExtension(
+                                    Extension.keyUsage,
+                                    true,
+                                    new KeyUsage(KeyUsage.digitalSignature))
+                            .addExtension(
+                                    Extension.extendedKeyUsage,
+                                    false,
+                                    new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
+                            .addExtension(
+                                    Extension.subjectAlternativeName,
+                                    false,
+                                    new GeneralNames(alternatives))
+                            .addExtension(
+                                    Extension.authorityKeyIdentifier,
+                                    false,
+                                    new JcaX509ExtensionUtils()
+                                            .createAuthorityKeyIdentifier(
+                                                    master.authority().getPublicKey())),
+                    master.signingKey());
+        } catch (final GeneralSecurityException | OperatorCreationException ex) {
+            throw failure(ex);
+        }
+    }
+
+    static X509Certificate selfSigned(final KeyPair pair) throws IOException {
+        final X500Principal name = new X500Principal("CN=Berth cluster " + UUID.randomUUID());
+        try {
+            return sign(
+                    begin(name, name, pair.getPublic(), AUTHORITY_LIFE)
+                            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                            .addExtension(
+                                    Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)),
+                    pair.getPrivate());
+        } catch (final GeneralSecurityException | OperatorCreationException ex) {
+            throw failure(ex);
+        }
+    }
+
+    private static X509v3CertificateBuilder begin(
+            final X500Principal issuer,
+            final X500Principal subject,
+            final PublicKey key,
+            final Duration life)
+            throws IOException, GeneralSecurityException {
+        final Instant now = Instant.now();
+        return new JcaX509v3CertificateBuilder(
+                        issuer,
+                        new BigInteger(SERIAL_BITS, new SecureRandom()),
+                        Date.from(now.minus(CLOCK_SKEW)),
+                        Date.from(now.plus(life)),
+                        subject,
+                        key)
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));
+    }
+
+    private static X509Certificate sign(final X509v3CertificateBuilder draft, final PrivateKey key)
+            throws GeneralSecurityException, OperatorCreationException {
+        return new JcaX509CertificateConverter()
+                .getCertificate(
+                        draft.build(new JcaContentSignerBuilder("SHA256withECDSA").build(key)));
+    }
+
+    private static IOException failure(final Exception cause) {
+        return new IOException("cannot issue a certificate: " + cause.getMessage(), cause);
+    }
+}

@@ -1,0 +1,2 @@
+/** The cluster's master key, which encrypts stored secrets and signs certificates. */
+package io.berth.authority;

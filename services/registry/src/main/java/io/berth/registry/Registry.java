@@ -1,0 +1,35 @@
+package io.berth.registry;
+
+import io.berth.node.NodeExtension;
+import io.berth.node.control.ControlServer;
+import io.berth.node.group.GroupContext;
+import io.berth.node.member.NodeConfiguration;
+import io.berth.registry.node.OwnNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+
+/** Adds the registry's routes and threads to a node. */
+public final class Registry implements NodeExtension {
+    private final List<AutoCloseable> parts = new ArrayList<>();
+    private OwnNode node;
+
+    @Override
+    public void open(
+            final NodeConfiguration configuration,
+            final ControlServer control,
+            final Consumer<String> log) {
+        node = new OwnNode(configuration, log);
+    }
+
+    @Override
+    public void serve(final GroupContext context, final ControlServer control) {
+        node.onStart(context);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(parts);
+    }
+}

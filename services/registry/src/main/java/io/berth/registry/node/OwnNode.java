@@ -1,0 +1,112 @@
+package io.berth.registry.node;
+
+import io.berth.authority.MasterKeyFile;
+import io.berth.catalog.Admin;
+import io.berth.catalog.TenantDocuments;
+import io.berth.catalog.TenantStorage;
+import io.berth.client.AdminClient;
+import io.berth.client.AdminException;
+import io.berth.client.ClusterHandle;
+import io.berth.code.CodeClient;
+import io.berth.code.CodeKey;
+import io.berth.control.ControlException;
+import io.berth.node.group.GroupContext;
+import io.berth.node.member.NodeAccess;
+import io.berth.node.member.NodeConfiguration;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The node that hosts the registry: its settings, its copy of the state, and its key. Thread-safe.
+ */
+public final class OwnNode {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final NodeConfiguration configuration;
+    private final Consumer<String> log;
+    private final MasterKeyFile masterKey;
+    private volatile GroupContext context;
+    private CodeClient nodes;
+
+    /** Requests to the leader, which see every committed change. */
+    public interface Session<T> {
+        T run(AdminClient leader, TenantDocuments documents) throws IOException;
+    }
+
+    public OwnNode(final NodeConfiguration configuration, final Consumer<String> log) {
+        this.configuration = configuration;
+        this.log = log;
+        masterKey = new MasterKeyFile(configuration.access().masterKey());
+    }
+
+    public void onStart(final GroupContext started) {
+        nodes = new CodeClient(configuration.ingress(), started.access()::identity);
+        context = started;
+    }
+
+    public NodeConfiguration configuration() {
+        return configuration;
+    }
+
+    public Consumer<String> log() {
+        return log;
+    }
+
+    public MasterKeyFile masterKey() {
+        return masterKey;
+    }
+
+    /** Whether the node runs and has once caught up with a leader. */
+    public boolean hasState() {
+        return context != null && context.access().isCurrentWithin(0);
+    }
+
+    public GroupContext context() throws ControlException {
+        if (context == null) {
+            throw new ControlException(
+                    ControlException.BUSY, "it has not caught up with the cluster yet");
+        }
+        return context;
+    }
+
+    /**
+     * Returns the digest of a tenant's document as this node knows it, or an empty string. It may
+     * be stale.
+     */
+    public String digest(final String tenant) throws IOException {
+        return context().window().look(journal -> journal.directory().document(tenant));
+    }
+
+    /** Returns a stored document, from another node if this one has no intact copy. */
+    public byte[] file(final String tenant, final String digest) throws IOException {
+        final GroupContext running = context();
+        try {
+            return running.code().orElseThrow().store().readDocument(new CodeKey(tenant, digest));
+        } catch (final IOException missing) {
+            return nodes.get(tenant, digest);
+        }
+    }
+
+    /** Opens a session with the node's key. That is slow, so use it only for rare requests. */
+    public synchronized <T> T withLeader(final Session<T> session) throws IOException {
+        context().access().identity(); // creates the key's file
+        final ClusterHandle cluster =
+                new ClusterHandle(
+                        configuration.ingress(),
+                        configuration.nodeDir().resolve(NodeAccess.KEY_FILE));
+        try (AdminClient leader = AdminClient.connect(cluster, TIMEOUT)) {
+            final Admin admin =
+                    new Admin() {
+                        @Override
+                        public <R> R ask(final Function<AdminClient, R> request) {
+                            return request.apply(leader);
+                        }
+                    };
+            return session.run(leader, new TenantDocuments(TenantStorage.of(nodes, admin)));
+        } catch (final AdminException ex) {
+            throw new ControlException(ControlException.BUSY, ex.getMessage());
+        }
+    }
+}
