@@ -12,6 +12,7 @@ import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalEventStore;
+import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.LocalSettings;
 import io.berth.ops.local.NodeFiles;
@@ -241,6 +242,7 @@ public final class ClusterResize {
         final LocalClusterContext context = context();
         context.takeUp(plan);
         new LocalSettings(resized, plan, context).write();
+        LocalMasterKey.share(resized);
         for (final LocalProcess node : resized.nodes()) {
             DurableFiles.sync(node.directory().resolve(SETTINGS));
             DurableFiles.sync(node.directory());
