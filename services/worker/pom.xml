@@ -17,6 +17,8 @@
     <dependency><groupId>io.berth</groupId><artifactId>event-client</artifactId></dependency>
     <!-- HTTP with many waiting connections on one thread, and with trailers. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
+    <!-- TLS on the control port. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>code-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>isolation</artifactId></dependency>
     <!-- Runs Java functions that were written for Lambda, in their sandboxes; the worker only copies its jars. -->

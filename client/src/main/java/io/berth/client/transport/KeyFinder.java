@@ -1,6 +1,7 @@
 package io.berth.client.transport;
 
 import io.berth.config.IngressEndpoints;
+import io.berth.config.UserFiles;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ public final class KeyFinder {
      * @throws IllegalArgumentException if the key file cannot be used.
      */
     public static Identity find(final String ingress) {
-        Path file = path(System.getProperty("berth.key", System.getenv("BERTH_KEY")));
+        Path file = UserFiles.path(System.getProperty("berth.key", System.getenv("BERTH_KEY")));
         if (file == null) {
             file = firstOwnKey(localLinks(ingress));
         }
@@ -34,8 +35,7 @@ public final class KeyFinder {
 
     /** Returns the user's default key file, {@code ~/.config/berth/key}. */
     public static Path usersFile() {
-        final Path config = path(System.getenv("XDG_CONFIG_HOME"));
-        return (config == null ? home().resolve(".config") : config).resolve("berth/key");
+        return UserFiles.configDirectory().resolve("key");
     }
 
     /**
@@ -78,18 +78,5 @@ public final class KeyFinder {
         final Path process = Path.of("/proc/self");
         return owner.getName().equals(System.getProperty("user.name"))
                 || Files.exists(process) && owner.equals(Files.getOwner(process));
-    }
-
-    /** Strips quotes and expands {@code ~/} like a shell, which environment files do not do. */
-    private static Path path(final String text) {
-        if (text == null || text.isBlank()) {
-            return null;
-        }
-        final String bare = text.strip().replaceAll("^([\"'])(.*)\\1$", "$2");
-        return bare.startsWith("~/") ? home().resolve(bare.substring(2)) : Path.of(bare);
-    }
-
-    private static Path home() {
-        return Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
     }
 }

@@ -10,11 +10,14 @@ import io.berth.control.Fields;
 import io.berth.control.RouteTable;
 import io.berth.control.RouteTable.Login;
 import io.berth.metrics.HttpServers;
+import io.berth.node.member.AccessSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.repair.MajoritySync;
 import io.berth.node.storage.CodeKeeper;
+import io.berth.tls.CertificateKeeper;
+import io.berth.tls.TlsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
@@ -22,6 +25,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 
 /**
  * A node's HTTP control service, on the TCP port with its ingress address and number. It reads
@@ -46,7 +50,8 @@ public final class ControlServer implements AutoCloseable {
     private final RouteTable routes;
     private volatile NodeAccess access;
     private volatile Runnable beforeLogin = () -> {};
-    private HttpServer server;
+    private AutoCloseable server;
+    private CertificateKeeper certificate;
 
     /** Restarts the node; implemented by the process that hosts it. */
     public interface Restarts {
@@ -75,12 +80,10 @@ public final class ControlServer implements AutoCloseable {
         final String address = configuration.self().ingress();
         try {
             server =
-                    HttpServers.bind(
+                    listen(
                             new InetSocketAddress(
-                                    MemberEndpoints.host(address), MemberEndpoints.port(address)));
-            HttpServers.serve(server, routes);
-            server.setExecutor(threads);
-            server.start();
+                                    MemberEndpoints.host(address), MemberEndpoints.port(address)),
+                            log);
         } catch (final IOException e) {
             log.accept(
                     "warning: TCP port "
@@ -89,6 +92,22 @@ public final class ControlServer implements AutoCloseable {
                             + e.getMessage()
                             + "): 'berth cluster' does not reach this node by address");
         }
+    }
+
+    private AutoCloseable listen(final InetSocketAddress address, final Consumer<String> log)
+            throws IOException {
+        final AccessSettings settings = configuration.access();
+        if (settings.tls().isOn()) {
+            certificate =
+                    new CertificateKeeper(settings.firstCertificate(), settings::issueOwn, log);
+            return new TlsServer(
+                    address, settings.tls().isRequired(), certificate::current, routes, threads);
+        }
+        final HttpServer plain = HttpServers.bind(address);
+        HttpServers.serve(plain, routes);
+        plain.setExecutor(threads);
+        plain.start();
+        return () -> plain.stop(0);
     }
 
     /** Adds a route that is served once the node has caught up. Call before {@link #admitBy}. */
@@ -141,9 +160,7 @@ public final class ControlServer implements AutoCloseable {
 
     @Override
     public void close() {
-        if (server != null) {
-            server.stop(0);
-        }
+        CloseHelper.quietCloseAll(server, certificate);
         threads.shutdownNow();
     }
 }

@@ -9,6 +9,7 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeStartException;
 import io.berth.node.member.RestartMode;
+import io.berth.tls.ClusterTls;
 import io.berth.transport.DriverSetup;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
@@ -43,6 +44,9 @@ public final class NodeLauncher {
     private volatile Run run = new Run(null);
     private volatile String process;
 
+    /** False if the JVM also hosts other nodes or clients, as in a test. */
+    private boolean ownsProcess;
+
     /** Runs a member of any Raft group. {@code name} begins its log lines. */
     public NodeLauncher(
             final PrintStream out,
@@ -59,6 +63,7 @@ public final class NodeLauncher {
     /** Like {@link #run}, but stops on SIGTERM or SIGINT, by force if the shutdown hangs. */
     public int runUntilSignalled(final String[] args) {
         DriverSetup.outliveStandstills();
+        ownsProcess = true;
         final Thread hook = new Thread(this::onSignal, "berth-shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         return run(args);
@@ -92,8 +97,17 @@ public final class NodeLauncher {
         try {
             while (true) {
                 final Path file = settingsFile(args);
-                run = new Run(() -> members.load(file, line -> {}));
+                run =
+                        new Run(
+                                () ->
+                                        members.load(file, line -> {})
+                                                .configuration()
+                                                .access()
+                                                .firstCertificate());
                 final GroupMember member = members.load(file, line -> log(err, line));
+                if (ownsProcess) {
+                    ClusterTls.useInProcess(member.configuration().access().tls());
+                }
                 final int code = runNode(member);
                 final boolean startsAgain =
                         run.isRepair

@@ -1,14 +1,21 @@
 package io.berth.node.member;
 
+import io.berth.authority.Issuer;
+import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.tls.IssuedCertificate;
+import io.berth.tls.TlsSettings;
 import io.berth.wire.Grant;
 import io.berth.wire.PublicKey;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A node's access control settings.
@@ -16,8 +23,14 @@ import java.util.List;
  * @param firstOperator the first key of a new cluster, or null to start without requiring keys.
  * @param sources additional source hosts from which other nodes may send.
  * @param masterKey the file of the cluster's master key, which need not exist.
+ * @param certificateLife how long the certificates that this process issues are valid.
  */
-public record AccessSettings(Grant firstOperator, List<String> sources, Path masterKey) {
+public record AccessSettings(
+        Grant firstOperator,
+        List<String> sources,
+        Path masterKey,
+        TlsSettings tls,
+        Duration certificateLife) {
     private static final String OPERATOR = "berth.keys.operator";
     public static final String SOURCES = "berth.cluster.sources";
 
@@ -39,9 +52,43 @@ public record AccessSettings(Grant firstOperator, List<String> sources, Path mas
                             ? null
                             : Grant.of("operator", PublicKey.parse(operator), KeyRole.OPERATOR),
                     sources,
-                    properties.pathOrSibling(MasterKeyFile.KEY, MasterKeyFile.NAME));
+                    properties.pathOrSibling(MasterKeyFile.KEY, MasterKeyFile.NAME),
+                    TlsSettings.read(properties),
+                    Duration.ofNanos(
+                            properties.durationNs(
+                                    "berth.tls.lifetime",
+                                    TimeUnit.DAYS.toNanos(30),
+                                    TimeUnit.SECONDS.toNanos(10),
+                                    TimeUnit.DAYS.toNanos(365))));
         } catch (final IllegalArgumentException problem) {
             throw new ConfigurationException(OPERATOR + ": " + problem.getMessage());
+        }
+    }
+
+    /** Issues the certificate of this process. Call it only if TLS is on. */
+    public IssuedCertificate issueOwn() throws IOException {
+        final MasterKey master = new MasterKeyFile(masterKey).get();
+        try {
+            if (!master.authority().equals(tls.readAuthority())) {
+                throw new IOException(
+                        "%s is not the CA of %s: copy both files from another node's host"
+                                .formatted(tls.authority(), masterKey));
+            }
+        } catch (final ConfigurationException ex) {
+            throw new IOException(ex.getMessage(), ex);
+        }
+        return Issuer.forNode(master, certificateLife);
+    }
+
+    /**
+     * Returns the certificate to start with, or null without TLS. Throws {@link
+     * NodeStartException}.
+     */
+    public IssuedCertificate firstCertificate() {
+        try {
+            return tls.isOn() ? issueOwn() : null;
+        } catch (final IOException ex) {
+            throw NodeStartException.badConfiguration(TlsSettings.KEY + ": " + ex.getMessage());
         }
     }
 }

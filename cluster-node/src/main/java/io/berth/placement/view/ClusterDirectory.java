@@ -145,6 +145,10 @@ public final class ClusterDirectory {
         return longestNs + leases.leaseNs();
     }
 
+    public boolean hasTenant(final String tenantName) {
+        return state.tenantsByName.getValue(tenantName) != TenantTable.NONE;
+    }
+
     /** The code quota of a tenant; 0 if it has none, or does not exist. */
     public int codeQuotaMb(final String tenantName) {
         final int tenant = state.tenantsByName.getValue(tenantName);

@@ -1,15 +1,15 @@
 package io.berth.authority;
 
+import io.berth.tls.IssuedCertificate;
+import io.berth.tls.ServerRole;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -35,48 +35,45 @@ import org.bouncycastle.util.IPAddress;
 public final class Issuer {
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(30 * 365);
 
-    /** A new certificate is already valid on a host whose clock is this far behind. */
-    private static final Duration CLOCK_SKEW = Duration.ofDays(1);
-
     private static final int SERIAL_BITS = 127;
 
     private Issuer() {}
 
-    /** Returns a key pair on the curve P-256, which browsers accept too. */
-    public static KeyPair newKeyPair() throws IOException {
-        try {
-            final KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"));
-            return generator.generateKeyPair();
-        } catch (final GeneralSecurityException ex) {
-            throw failure(ex);
-        }
+    /** Returns a new key with the certificate of a node or an event store member. */
+    public static IssuedCertificate forNode(final MasterKey master, final Duration life)
+            throws IOException {
+        final KeyPair pair = IssuedCertificate.newKeyPair();
+        return new IssuedCertificate(
+                pair.getPrivate(),
+                issue(master, ServerRole.NODE, pair.getPublic(), List.of(), life),
+                master.authority());
     }
 
-    /** Returns a server's certificate for these host names and IP addresses. */
+    /**
+     * Returns a server's certificate for a role, and for these host names and IP addresses, if any.
+     */
     public static X509Certificate issue(
             final MasterKey master,
+            final ServerRole role,
             final PublicKey key,
             final List<String> names,
             final Duration life)
             throws IOException {
+        // The extension cannot be empty, so it then gets a name that no host can have.
         final GeneralName[] alternatives =
-                names.stream()
-                        .map(
-                                name ->
-                                        new GeneralName(
-                                                IPAddress.isValid(name)
-                                                        ? GeneralName.iPAddress
-                                                        : GeneralName.dNSName,
-                                                name))
-                        .toArray(GeneralName[]::new);
+                (names.isEmpty() ? List.of("berth.invalid") : names)
+                        .stream()
+                                .map(
+                                        name ->
+                                                new GeneralName(
+                                                        IPAddress.isValid(name)
+                                                                ? GeneralName.iPAddress
+                                                                : GeneralName.dNSName,
+                                                        name))
+                                .toArray(GeneralName[]::new);
         try {
             return sign(
-                    begin(
-                                    master.authority().getSubjectX500Principal(),
-                                    new X500Principal("O=Berth"),
-                                    key,
-                                    life)
+                    begin(master.authority().getSubjectX500Principal(), role.subject(), key, life)
                             .addExtension(
                                     Extension.basicConstraints, true, new BasicConstraints(false))
                             .addExtension(
@@ -127,7 +124,7 @@ public final class Issuer {
         return new JcaX509v3CertificateBuilder(
                         issuer,
                         new BigInteger(SERIAL_BITS, new SecureRandom()),
-                        Date.from(now.minus(CLOCK_SKEW)),
+                        Date.from(now.minus(IssuedCertificate.CLOCK_SKEW)),
                         Date.from(now.plus(life)),
                         subject,
                         key)

@@ -2,6 +2,7 @@ package io.berth.authority;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,7 +41,7 @@ public final class MasterKey {
     }
 
     public static MasterKey generate() throws IOException {
-        final KeyPair pair = Issuer.newKeyPair();
+        final KeyPair pair = IssuedCertificate.newKeyPair();
         return new MasterKey(Issuer.selfSigned(pair), pair.getPrivate(), random(KEY_BYTES));
     }
 

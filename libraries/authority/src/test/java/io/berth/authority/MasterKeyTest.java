@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.tls.IssuedCertificate;
+import io.berth.tls.ServerRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +73,8 @@ class MasterKeyTest {
         final X509Certificate issued =
                 Issuer.issue(
                         key,
-                        Issuer.newKeyPair().getPublic(),
+                        ServerRole.FRONT_END,
+                        IssuedCertificate.newKeyPair().getPublic(),
                         List.of("10.0.0.1", "*.example.com"),
                         Duration.ofHours(1));
 

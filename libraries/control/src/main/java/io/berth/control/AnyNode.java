@@ -1,6 +1,7 @@
 package io.berth.control;
 
 import io.berth.config.IngressEndpoints;
+import io.berth.tls.ClusterTls;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  */
 public final class AnyNode {
     private final Supplier<Identity> key;
+    private final ClusterTls tls;
     private final Map<String, ControlChannel> nodes = new LinkedHashMap<>();
 
     /** Sends a request to one node and reads the response, which must not be null. */
@@ -34,14 +36,29 @@ public final class AnyNode {
      * @param key supplies the key that signs the requests, or null if there is none.
      */
     public AnyNode(final String ingress, final Supplier<Identity> key) {
+        this(ingress, key, ClusterTls.of(IngressEndpoints.addresses(ingress)));
+    }
+
+    private AnyNode(final String ingress, final Supplier<Identity> key, final ClusterTls tls) {
         this.key = key;
+        this.tls = tls;
         learn(ingress);
+    }
+
+    /** Returns a client of other servers of the same cluster, with the same key and CA. */
+    public AnyNode at(final String endpoints) {
+        return new AnyNode(endpoints, key, tls);
     }
 
     /** Adds the nodes of an ingress list that are not known yet, and returns all in that list. */
     public synchronized List<ControlChannel> learn(final String ingress) {
-        return IngressEndpoints.addresses(ingress).stream()
-                .map(address -> nodes.computeIfAbsent(address, at -> new ControlChannel(at, key)))
+        final List<String> addresses = IngressEndpoints.addresses(ingress);
+        tls.extendTo(addresses);
+        return addresses.stream()
+                .map(
+                        address ->
+                                nodes.computeIfAbsent(
+                                        address, at -> new ControlChannel(at, key, tls)))
                 .toList();
     }
 

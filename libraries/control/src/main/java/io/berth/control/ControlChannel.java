@@ -1,6 +1,11 @@
 package io.berth.control;
 
 import io.berth.storage.Sha256;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.ServerRole;
+import io.berth.tls.TlsClient;
+import io.berth.tls.TlsMismatch;
+import io.berth.tls.TlsServer;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;
@@ -13,6 +18,7 @@ import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingDeque;
@@ -24,6 +30,7 @@ import java.util.function.Supplier;
 public final class ControlChannel {
     private static final int CONNECT_MS = 2_000;
     private static final int MAX_CHALLENGES = 16;
+    private static final long PLAIN_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Agreeing on a key costs about as much as this many signatures. */
     private static final int SIGNATURES_FIRST = 4;
@@ -33,6 +40,10 @@ public final class ControlChannel {
 
     private final String address;
     private final Supplier<Identity> key;
+    private final ClusterTls tls;
+
+    /** Until then, the server is taken to have no TLS. Null unless the channel has fallen back. */
+    private volatile Long plainUntilNs;
 
     /** Challenges from recent responses. Each saves a request a round trip and a resend. */
     private final BlockingDeque<String> challenges = new LinkedBlockingDeque<>(MAX_CHALLENGES);
@@ -49,8 +60,30 @@ public final class ControlChannel {
      * @param key supplies the key that signs the requests, or null if there is none.
      */
     public ControlChannel(final String address, final Supplier<Identity> key) {
+        this(address, key, ClusterTls.of(List.of(address)));
+    }
+
+    ControlChannel(final String address, final Supplier<Identity> key, final ClusterTls tls) {
         this.address = address;
         this.key = key;
+        this.tls = tls;
+    }
+
+    /**
+     * Returns a channel without a key. Unless the server has a node's certificate under the CA with
+     * this {@link ClusterTls#fingerprint}, a request sends nothing and throws an {@link
+     * javax.net.ssl.SSLException}.
+     */
+    public static ControlChannel pinned(final String address, final byte[] fingerprint) {
+        return new ControlChannel(address, () -> null, ClusterTls.pinned(fingerprint));
+    }
+
+    /**
+     * Whether a request may carry a secret, because it uses TLS without fallback or stays on this
+     * host.
+     */
+    public boolean isPrivate() {
+        return tls.isPrivate(address);
     }
 
     /** Builds a path with a query string from alternating parameter names and values. */
@@ -88,13 +121,37 @@ public final class ControlChannel {
      */
     public InputStream open(final String request, final byte[] body, final int limitMs)
             throws IOException {
+        if (tls.isOn() && (plainUntilNs == null || System.nanoTime() - plainUntilNs > 0)) {
+            final TlsClient client = tls.client(ServerRole.NODE);
+            try {
+                return open(client, request, body, limitMs);
+            } catch (final IOException failure) {
+                final IOException explained = client.explain(failure);
+                if (!tls.fallsBackAfter(explained)) {
+                    throw explained;
+                }
+                plainUntilNs = System.nanoTime() + PLAIN_NS;
+            }
+        }
+        return open(null, request, body, limitMs);
+    }
+
+    /** {@code client} is null for clear text. */
+    private InputStream open(
+            final TlsClient client, final String request, final byte[] body, final int limitMs)
+            throws IOException {
         final Identity identity = identity();
-        HttpURLConnection answer = post(request, body, limitMs, identity, challenges.pollFirst());
+        HttpURLConnection answer =
+                post(client, request, body, limitMs, identity, challenges.pollFirst());
         if (answer.getResponseCode() == ControlException.REFUSED && challengeOf(answer) != null) {
             reason(answer); // drains the response, so that the connection is reused
-            answer = post(request, body, limitMs, identity, challengeOf(answer));
+            answer = post(client, request, body, limitMs, identity, challengeOf(answer));
         }
         keep(challengeOf(answer));
+        if (answer.getResponseCode() == TlsServer.UPGRADE_REQUIRED) {
+            answer.disconnect();
+            throw TlsMismatch.of(ClusterTls.adviceFor(address));
+        }
         if (answer.getResponseCode() != HttpURLConnection.HTTP_OK) {
             throw new ControlException(answer.getResponseCode(), reason(answer));
         }
@@ -154,6 +211,7 @@ public final class ControlChannel {
     }
 
     private HttpURLConnection post(
+            final TlsClient client,
             final String request,
             final byte[] body,
             final int limitMs,
@@ -163,9 +221,15 @@ public final class ControlChannel {
         try {
             final HttpURLConnection http =
                     (HttpURLConnection)
-                            URI.create("http://" + address + request)
+                            URI.create(
+                                            (client == null ? "http://" : "https://")
+                                                    + address
+                                                    + request)
                                     .toURL()
                                     .openConnection(Proxy.NO_PROXY);
+            if (client != null) {
+                client.secure(http);
+            }
             http.setRequestMethod("POST");
             http.setInstanceFollowRedirects(false);
             http.setConnectTimeout(CONNECT_MS);

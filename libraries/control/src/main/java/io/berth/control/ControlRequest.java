@@ -1,8 +1,8 @@
 package io.berth.control;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.tls.TlsServer;
 import io.berth.wire.Grant;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,7 +62,7 @@ public final class ControlRequest {
      * Throws unless nobody else can read the response, because it uses TLS or stays on this host.
      */
     public void requirePrivate() throws ControlException {
-        if (!(exchange instanceof HttpsExchange)
+        if (!TlsServer.isEncrypted(exchange)
                 && !exchange.getRemoteAddress().getAddress().isLoopbackAddress()) {
             throw new ControlException(
                     ControlException.REFUSED,

@@ -1,6 +1,10 @@
 package io.berth.control;
 
 import io.berth.errors.Errors;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.ServerRole;
+import io.berth.tls.TlsClient;
+import io.berth.tls.TlsServer;
 import io.berth.wire.KeyFile;
 import io.berth.wire.NodeProof;
 import java.io.IOException;
@@ -15,7 +19,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.agrona.CloseHelper;
@@ -26,20 +34,19 @@ import org.agrona.CloseHelper;
  */
 public final class WorkerControlClient {
     private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final Duration HANDSHAKE = Duration.ofSeconds(5);
     private static final Duration READ = Duration.ofSeconds(30);
     private static final int MAX_REASON = 300;
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .connectTimeout(CONNECT)
-                    .build();
+
+    /** One client for each CA, and one for clear text. */
+    private static final Map<Optional<TlsClient>, HttpClient> CLIENTS = new ConcurrentHashMap<>();
 
     private final String address;
     private final KeyFile.Entry key;
     private final String path;
     private final byte[] question;
     private final Duration limit;
+    private final ClusterTls tls;
     private final CompletableFuture<InputStream> answer = new CompletableFuture<>();
 
     private WorkerControlClient(
@@ -53,6 +60,7 @@ public final class WorkerControlClient {
         this.path = path;
         this.question = question;
         this.limit = limit;
+        tls = ClusterTls.of(List.of(address));
     }
 
     /**
@@ -73,9 +81,9 @@ public final class WorkerControlClient {
         final WorkerControlClient call =
                 new WorkerControlClient(address, key, path, question, limit);
         try {
-            call.attempt(true);
-        } catch (final IllegalArgumentException badEndpoint) {
-            call.answer.completeExceptionally(badEndpoint);
+            call.attempt(call.tls.isOn() ? call.tls.client(ServerRole.WORKER) : null, true);
+        } catch (final IllegalArgumentException | IOException badSetting) {
+            call.answer.completeExceptionally(badSetting);
         }
         return call.answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -98,12 +106,28 @@ public final class WorkerControlClient {
         return text.substring(0, Math.min(text.length(), MAX_REASON));
     }
 
-    private void attempt(final boolean isFirst) {
-        final URI uri = URI.create("http://" + address + path);
-        send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
+    private static HttpClient newClient(final Optional<TlsClient> secure) {
+        final HttpClient.Builder builder =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .proxy(HttpClient.Builder.NO_PROXY);
+        // With TLS, the timeout also covers a handshake, for which a worker may have to load Netty.
+        return secure.isEmpty()
+                ? builder.connectTimeout(CONNECT).build()
+                : builder.connectTimeout(HANDSHAKE).sslContext(secure.get().context()).build();
+    }
+
+    /** {@code secure} is null for clear text. */
+    private void attempt(final TlsClient secure, final boolean isFirst) {
+        final HttpClient http =
+                CLIENTS.computeIfAbsent(
+                        Optional.ofNullable(secure), WorkerControlClient::newClient);
+        final URI uri = URI.create((secure == null ? "http://" : "https://") + address + path);
+        send(http, HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
                 .thenCompose(
                         greeting ->
                                 send(
+                                        http,
                                         proven(uri, greeting),
                                         head ->
                                                 TimedBody.within(
@@ -113,14 +137,27 @@ public final class WorkerControlClient {
                 .thenAccept(this::take)
                 .exceptionally(
                         problem -> {
-                            // Retry once: a pooled connection may just have been closed.
-                            if (isFirst && !answer.isDone() && isBroken(Errors.causeOf(problem))) {
-                                attempt(false);
-                            } else {
-                                answer.completeExceptionally(Errors.causeOf(problem));
-                            }
+                            onFailure(secure, isFirst, Errors.causeOf(problem));
                             return null;
                         });
+    }
+
+    private void onFailure(final TlsClient secure, final boolean isFirst, final Throwable problem) {
+        if (answer.isDone()) {
+            return;
+        }
+        final Throwable cause =
+                secure != null && isBroken(problem)
+                        ? secure.explain((IOException) problem)
+                        : problem;
+        if (secure != null && tls.fallsBackAfter(cause)) {
+            attempt(null, true);
+        } else if (isFirst && isBroken(cause)) {
+            // Retry once: a pooled connection may just have been closed.
+            attempt(secure, false);
+        } else {
+            answer.completeExceptionally(cause);
+        }
     }
 
     private static boolean isBroken(final Throwable problem) {
@@ -130,8 +167,10 @@ public final class WorkerControlClient {
     }
 
     private <T> CompletableFuture<HttpResponse<T>> send(
-            final HttpRequest request, final HttpResponse.BodyHandler<T> body) {
-        final CompletableFuture<HttpResponse<T>> sent = HTTP.sendAsync(request, body);
+            final HttpClient http,
+            final HttpRequest request,
+            final HttpResponse.BodyHandler<T> body) {
+        final CompletableFuture<HttpResponse<T>> sent = http.sendAsync(request, body);
         answer.whenComplete(
                 (any, problem) -> {
                     if (!sent.isDone()) {
@@ -142,6 +181,9 @@ public final class WorkerControlClient {
     }
 
     private HttpRequest proven(final URI uri, final HttpResponse<?> greeting) {
+        if (greeting.statusCode() == TlsServer.UPGRADE_REQUIRED) {
+            throw new IllegalStateException("it requires TLS: set berth.tls on the nodes too");
+        }
         final String challenge =
                 greeting.headers()
                         .firstValue(NodeProof.CHALLENGE)

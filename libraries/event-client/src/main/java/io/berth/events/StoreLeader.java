@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class StoreLeader {
 
     private final AnyNode nodes;
-    private final Supplier<Identity> key;
+
     private volatile AnyNode members;
 
     /**
@@ -21,8 +21,7 @@ final class StoreLeader {
     record Reply(byte[] body, BooleanSupplier isRepeat) {}
 
     StoreLeader(final String ingress, final Supplier<Identity> keyFile) {
-        key = new RecentKey(keyFile);
-        nodes = new AnyNode(ingress, key);
+        nodes = new AnyNode(ingress, new RecentKey(keyFile));
     }
 
     /** Asks the nodes for the members' endpoints. */
@@ -45,7 +44,7 @@ final class StoreLeader {
     /** Repeats the request until the leader responds or the deadline has passed. */
     Reply ask(final String request, final byte[] body, final long deadlineNs) {
         if (members == null) {
-            members = new AnyNode(endpoints(), key);
+            members = nodes.at(endpoints());
         }
         final StoreRequest attempts = new StoreRequest(members, request, body);
         final byte[] response = attempts.send(deadlineNs);
@@ -60,7 +59,7 @@ final class StoreLeader {
 
     private void findMovedMembers() {
         try {
-            members = new AnyNode(endpoints(), key);
+            members = nodes.at(endpoints());
         } catch (final EventStoreException ignored) {
             // The known members may come back before the nodes do.
         }

@@ -6,6 +6,7 @@ import io.berth.control.ControlChannel;
 import io.berth.control.ControlException;
 import io.berth.control.ControlJson;
 import io.berth.events.wire.Operation;
+import io.berth.tls.TlsMismatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -173,7 +174,9 @@ final class StoreRequest {
      */
     private static boolean mayHaveArrived(
             final ControlChannel member, final IOException failure, final boolean wasConnected) {
-        if (failure instanceof ConnectException || failure instanceof NoRouteToHostException) {
+        if (failure instanceof ConnectException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof TlsMismatch) {
             return CONNECTED.remove(member.address()) || wasConnected;
         }
         CONNECTED.add(member.address());

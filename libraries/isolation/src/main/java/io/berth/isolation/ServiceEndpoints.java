@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param byVariable the URLs as they work on the worker's host, by environment variable.
  */
 public record ServiceEndpoints(Map<String, URI> byVariable) {
-    private static final String FRONT_END = "berth.worker.endpoint.url";
+    public static final String FRONT_END = "berth.worker.endpoint.url";
     private static final String SCOPE = "berth.worker.endpoint.scope";
     private static final String SERVICES = "berth.worker.service.endpoints";
 

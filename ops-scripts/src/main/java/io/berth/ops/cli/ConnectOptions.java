@@ -10,6 +10,7 @@ import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.RemoteCluster;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.LocalCluster;
+import io.berth.tls.ClusterTls;
 import io.berth.wire.Identity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,6 +93,7 @@ public class ConnectOptions {
     /** Takes the cluster and key from a node's settings, overriding all other sources. */
     public void asNode(final NodeConfiguration node) {
         address = ClusterAddress.of(node.ingress(), "--config");
+        ClusterTls.use(node.ingress(), node.access().tls());
         key = node.nodeDir().resolve(NodeAccess.KEY_FILE);
     }
 

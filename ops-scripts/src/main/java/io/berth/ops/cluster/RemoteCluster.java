@@ -17,6 +17,7 @@ import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.NodeView;
 import io.berth.placement.view.ClusterOverview;
+import io.berth.tls.ClusterTls;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,12 +57,10 @@ public final class RemoteCluster implements ClusterNodes {
      */
     public static RemoteCluster connect(final ClusterHandle handle, final Duration limit) {
         final Identity identity = identityOf(handle);
+        final ClusterTls tls = ClusterTls.of(IngressEndpoints.addresses(handle.ingress()));
         final Map<String, RemoteNode> known = new HashMap<>();
         final Function<String, RemoteNode> at =
-                address ->
-                        known.computeIfAbsent(
-                                address,
-                                any -> new RemoteNode(new ControlClient(address, identity)));
+                address -> known.computeIfAbsent(address, any -> nodeAt(address, identity, tls));
         final List<RemoteNode> given =
                 addresses(handle.ingress()).values().stream().map(at).distinct().toList();
         final RemoteCluster cluster = new RemoteCluster(handle.keyFile());
@@ -88,13 +87,17 @@ public final class RemoteCluster implements ClusterNodes {
     /** Reaches the event store's members, which serve the nodes' routes and accept their keys. */
     static RemoteCluster ofEventStore(final String endpoints, final ClusterHandle cluster) {
         final Identity identity = identityOf(cluster);
+        final ClusterTls tls = ClusterTls.of(IngressEndpoints.addresses(cluster.ingress()));
         final RemoteCluster store = new RemoteCluster(cluster.keyFile());
         addresses(endpoints)
-                .forEach(
-                        (id, address) ->
-                                store.nodes.put(
-                                        id, new RemoteNode(new ControlClient(address, identity))));
+                .forEach((id, address) -> store.nodes.put(id, nodeAt(address, identity, tls)));
         return store;
+    }
+
+    private static RemoteNode nodeAt(
+            final String address, final Identity identity, final ClusterTls tls) {
+        tls.extendTo(List.of(address));
+        return new RemoteNode(new ControlClient(address, identity));
     }
 
     private static Identity identityOf(final ClusterHandle handle) {

@@ -5,6 +5,7 @@ import io.berth.errors.Errors;
 import io.berth.node.control.ControlClient;
 import io.berth.node.control.NodeReport;
 import io.berth.node.member.RestartMode;
+import io.berth.tls.TlsMismatch;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -47,14 +48,17 @@ final class RemoteNode {
     }
 
     boolean refuses() {
-        return ControlException.is(failure, ControlException.REFUSED);
+        return ControlException.is(failure, ControlException.REFUSED)
+                || failure instanceof TlsMismatch;
     }
 
     /** Describes the last failed query. */
     String problem() {
         return failure == null
                 ? "restarts"
-                : (refuses() ? "refuses at " : "does not answer at ")
+                : (failure instanceof TlsMismatch
+                                ? "cannot be reached at "
+                                : refuses() ? "refuses at " : "does not answer at ")
                         + client.address()
                         + ": "
                         + Errors.reason(failure);

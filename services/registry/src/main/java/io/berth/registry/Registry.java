@@ -1,10 +1,12 @@
 package io.berth.registry;
 
+import io.berth.control.CertificateRequest;
 import io.berth.node.NodeExtension;
 import io.berth.node.control.ControlServer;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.registry.node.OwnNode;
+import io.berth.registry.tls.CertificateRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,6 +23,7 @@ public final class Registry implements NodeExtension {
             final ControlServer control,
             final Consumer<String> log) {
         node = new OwnNode(configuration, log);
+        control.route(CertificateRequest.PATH, new CertificateRoute(node));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.berth.worker;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.code.CodeClient;
+import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
 import io.berth.control.AnyNode;
 import io.berth.control.CodeHint;
@@ -14,6 +15,8 @@ import io.berth.logs.LogQuery;
 import io.berth.logs.LogScan;
 import io.berth.metrics.MetricsServer;
 import io.berth.repeat.AttemptQuery;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.EpollLoop;
@@ -21,6 +24,7 @@ import io.berth.transport.SocketWaiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.KeyWatch;
 import io.berth.wire.NodeProof;
+import io.berth.worker.control.ControlTls;
 import io.berth.worker.control.WorkerControl;
 import io.berth.worker.control.WorkerRoute;
 import io.berth.worker.history.History;
@@ -100,6 +104,7 @@ public final class BerthWorker {
         final ProcessLog log = new ProcessLog(System.err, process);
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, problem) -> log.accept(thread.getName() + " ended: " + problem));
+        useTls(context.tls());
         final WorkerMonitor monitor = new WorkerMonitor(context.settings().name());
         try (History history = history(context, log);
                 WorkerDriver driver = WorkerDriver.launch(context, log);
@@ -160,6 +165,17 @@ public final class BerthWorker {
         return exitCode;
     }
 
+    private static void useTls(final TlsSettings tls) {
+        try {
+            if (tls.isOn()) {
+                tls.readAuthority();
+            }
+        } catch (final ConfigurationException problem) {
+            throw WorkerStartException.badConfiguration(problem.getMessage());
+        }
+        ClusterTls.useInProcess(tls);
+    }
+
     /** Redirects System.out and System.err to the function logs. The worker's log is unaffected. */
     private static FunctionLogs functionLogs(final WorkerContext context, final ProcessLog log) {
         final FunctionLogs logs = new FunctionLogs(context.functionLogDir());
@@ -202,6 +218,12 @@ public final class BerthWorker {
                         context.endpoint().port() + NodeProof.PORT_OFFSET),
                 agent.verifier()::key,
                 routes,
+                context.tls().isOn()
+                        ? new ControlTls(
+                                context.tls().isRequired(),
+                                new AnyNode(context.ingressEndpoints(), context::identity),
+                                log)
+                        : null,
                 log);
     }
 

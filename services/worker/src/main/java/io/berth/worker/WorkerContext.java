@@ -6,6 +6,7 @@ import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;
+import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
@@ -60,7 +61,8 @@ public record WorkerContext(
         Path functionLogDir,
         ProcessSettings processes,
         LoadSettings load,
-        WarmUpSettings warmUp) {
+        WarmUpSettings warmUp,
+        TlsSettings tls) {
     private static final String PAIR = "berth.worker.key";
     private static final long US = 1_000L;
     private static final long SECOND = 1_000_000_000L;
@@ -140,7 +142,8 @@ public record WorkerContext(
                         processes,
                         LoadSettings.read(properties),
                         // A waiting worker serves nothing, which would prolong an outage.
-                        WarmUpSettings.read(properties, Duration.ZERO));
+                        WarmUpSettings.read(properties, Duration.ZERO),
+                        TlsSettings.read(properties));
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
         try {
@@ -329,6 +332,7 @@ public record WorkerContext(
                 null,
                 null,
                 null,
-                WarmUpSettings.OFF);
+                WarmUpSettings.OFF,
+                TlsSettings.OFF);
     }
 }

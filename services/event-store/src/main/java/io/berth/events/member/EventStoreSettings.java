@@ -1,13 +1,16 @@
 package io.berth.events.member;
 
+import io.berth.authority.MasterKeyFile;
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.control.EventStoreAddress;
+import io.berth.node.member.AccessSettings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeStartException;
+import io.berth.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -36,6 +39,12 @@ public record EventStoreSettings(NodeConfiguration member, NodeConfiguration nod
             final ProcessProperties properties = withDefaults(ProcessProperties.load(file));
             final Path nodeFile =
                     properties.requiredPath(NODE_KEY, "the settings file of the node on this host");
+            if (TlsSettings.read(properties).isOn()) {
+                final AccessSettings ofNode = nodeOf(nodeFile).access();
+                properties
+                        .withDefault(MasterKeyFile.KEY, ofNode.masterKey().toString())
+                        .withDefault(TlsSettings.CA, ofNode.tls().authority().toString());
+            }
             final NodeConfiguration member = NodeConfiguration.read(properties);
             properties.warnings().forEach(line -> log.accept("warning: " + line));
             check(member, properties);

@@ -32,7 +32,14 @@ final class ControlConnections {
     private final LongFunction<byte[]> keys;
     private final Map<String, WorkerRoute> routes;
 
-    ControlConnections(final LongFunction<byte[]> keys, final Map<String, WorkerRoute> routes) {
+    /** Null without TLS. */
+    private final ControlTls tls;
+
+    ControlConnections(
+            final LongFunction<byte[]> keys,
+            final Map<String, WorkerRoute> routes,
+            final ControlTls tls) {
+        this.tls = tls;
         this.keys = keys;
         this.routes = routes;
     }
@@ -50,7 +57,10 @@ final class ControlConnections {
                         new HttpServerCodec(),
                         new HttpObjectAggregator(MAX_QUESTION_BYTES),
                         new ChunkedWriteHandler(),
-                        new ControlHandler(challenges, keys, routes));
+                        new ControlHandler(challenges, keys, routes, tls));
+        if (tls != null) {
+            tls.addTo(channel.pipeline());
+        }
         loop.register(channel);
         channel.closeFuture().addListener(closed -> places.release());
     }

@@ -36,13 +36,16 @@ final class ControlHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final Challenges challenges;
     private final LongFunction<byte[]> keys;
     private final Map<String, WorkerRoute> routes;
+    private final ControlTls tls;
     private CompletableFuture<byte[]> awaited;
     private Future<?> deadline;
 
     ControlHandler(
             final Challenges challenges,
             final LongFunction<byte[]> keys,
-            final Map<String, WorkerRoute> routes) {
+            final Map<String, WorkerRoute> routes,
+            final ControlTls tls) {
+        this.tls = tls;
         this.challenges = challenges;
         this.keys = keys;
         this.routes = routes;
@@ -65,6 +68,8 @@ final class ControlHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                 || awaited != null
                 || !context.channel().isWritable()) {
             context.close();
+        } else if (tls != null && !tls.admits(context.pipeline())) {
+            refuse(context, HttpResponseStatus.UPGRADE_REQUIRED, "it requires TLS");
         } else if (HttpMethod.GET.equals(request.method())) {
             tell(context, HttpResponseStatus.OK, NodeProof.CHALLENGE, challenges.issue());
         } else if (!isOfNode(request, question)) {

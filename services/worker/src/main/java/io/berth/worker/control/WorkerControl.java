@@ -20,6 +20,7 @@ public final class WorkerControl implements AutoCloseable {
     private final Map<String, WorkerRoute> routes;
     private final BackgroundThread acceptor =
             new BackgroundThread("berth-control-accept", END_MS, this::accept);
+    private final ControlTls tls;
     private ServerSocketChannel server;
 
     /**
@@ -33,6 +34,20 @@ public final class WorkerControl implements AutoCloseable {
             final LongFunction<byte[]> keys,
             final Map<String, WorkerRoute> routes,
             final Consumer<String> log) {
+        this(address, keys, routes, null, log);
+    }
+
+    /**
+     * Starts the service with {@code tls}, which it closes in the end, or without TLS if that is
+     * null.
+     */
+    public WorkerControl(
+            final InetSocketAddress address,
+            final LongFunction<byte[]> keys,
+            final Map<String, WorkerRoute> routes,
+            final ControlTls tls,
+            final Consumer<String> log) {
+        this.tls = tls;
         this.keys = keys;
         this.routes = Map.copyOf(routes);
         try {
@@ -58,7 +73,7 @@ public final class WorkerControl implements AutoCloseable {
             try {
                 socket = server.accept();
                 if (connections == null) {
-                    connections = new ControlConnections(keys, routes);
+                    connections = new ControlConnections(keys, routes, tls);
                 }
                 connections.serve(socket);
             } catch (final IOException | RuntimeException | OutOfMemoryError closedOrShort) {
@@ -73,7 +88,7 @@ public final class WorkerControl implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(server);
+        CloseHelper.quietCloseAll(server, tls);
         acceptor.close();
     }
 }

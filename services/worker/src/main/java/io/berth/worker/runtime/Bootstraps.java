@@ -53,7 +53,7 @@ final class Bootstraps {
     }
 
     /** Functions may run as another user. */
-    private static void makeReadable(final Path directory) throws IOException {
+    static void makeReadable(final Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (final Path file : files.filter(one -> !Files.isSymbolicLink(one)).toList()) {
                 Files.setPosixFilePermissions(

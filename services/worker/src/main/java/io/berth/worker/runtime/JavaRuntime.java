@@ -268,6 +268,10 @@ class JavaRuntime implements ManagedRuntime {
         if (!given.matches("(?s).*\\+Use\\w+GC\\b.*")) {
             command.add("-XX:+UseSerialGC");
         }
+        if (site.trusted != null && !given.contains("javax.net.ssl.trustStore")) {
+            command.add(
+                    "-Djavax.net.ssl.trustStore=" + site.trusted.resolve(FunctionTrust.JAVA_STORE));
+        }
         if (!given.contains("Tiered")) {
             command.add("-XX:TieredStopAtLevel=1");
         }

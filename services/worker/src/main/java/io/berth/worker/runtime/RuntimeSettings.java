@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *
  * @param offers the runtimes that it runs. {@code PROVIDED} has no programs.
  */
-public record RuntimeSettings(Map<FunctionRuntime, Offer> offers, DefaultLayers defaultLayers) {
+public record RuntimeSettings(
+        Map<FunctionRuntime, Offer> offers, DefaultLayers defaultLayers, FunctionTrust trust) {
     /** The runtimes for which a worker looks for interpreters. */
     public static final List<FunctionRuntime> INTERPRETED =
             List.of(
@@ -57,7 +58,8 @@ public record RuntimeSettings(Map<FunctionRuntime, Offer> offers, DefaultLayers 
         } else if (!provided.equalsIgnoreCase(Offer.OFF)) {
             throw ProcessProperties.bad(key, provided, "auto or off");
         }
-        return new RuntimeSettings(offers, DefaultLayers.read(properties));
+        return new RuntimeSettings(
+                offers, DefaultLayers.read(properties), FunctionTrust.read(properties));
     }
 
     /**

@@ -63,6 +63,7 @@ public final class Runtimes {
         final Path defaultLayer = settings.defaultLayers().find(runtime, version).orElse(null);
         final SandboxDraft site =
                 new SandboxDraft(spec, code, launcher, bootstrap, defaultLayer, notes);
+        settings.trust().addTo(site, home);
         final String mismatch = mismatch(code.manifest(), version);
         if (!mismatch.isEmpty() && !site.isLegacy()) {
             notes.accept("warning: " + mismatch);
@@ -71,6 +72,9 @@ public final class Runtimes {
         final List<Path> readOnly = new ArrayList<>(own == null ? List.of() : interpreter.needs());
         if (defaultLayer != null) {
             readOnly.add(defaultLayer);
+        }
+        if (site.trusted != null) {
+            readOnly.add(site.trusted);
         }
         final GuestSpec guest =
                 new GuestSpec(

@@ -55,6 +55,11 @@ final class SandboxDraft {
     final Consumer<String> notes;
 
     /**
+     * The directory of {@link FunctionTrust}, which the function sees under the same path, or null.
+     */
+    Path trusted;
+
+    /**
      * @param bootstrap the directory of Berth's bootstrap, or null if the function has its own.
      */
     SandboxDraft(

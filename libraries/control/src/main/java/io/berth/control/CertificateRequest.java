@@ -1,0 +1,43 @@
+package io.berth.control;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.tls.IssuedCertificate;
+import io.berth.tls.PemFile;
+import io.berth.tls.ServerRole;
+import java.io.IOException;
+import java.security.KeyPair;
+import java.util.List;
+
+/**
+ * Asks a node to certify a key. The private key never leaves its host.
+ *
+ * @param publicKey an elliptic curve key in X.509's encoding.
+ * @param names the host names and IP addresses of a front end; none for a worker.
+ * @param tenant the tenant that must exist, or an empty string.
+ */
+public record CertificateRequest(
+        ServerRole role, byte[] publicKey, List<String> names, String tenant) {
+    public static final String PATH = "/certificate";
+    private static final int RESPONSE_MS = 5_000;
+
+    /** Creates a key pair, and returns its certificate from the first node that issues one. */
+    public static IssuedCertificate send(
+            final AnyNode nodes,
+            final ServerRole role,
+            final List<String> names,
+            final String tenant)
+            throws IOException {
+        final KeyPair pair = IssuedCertificate.newKeyPair();
+        final byte[] chain =
+                nodes.ask(
+                        PATH,
+                        ControlJson.write(
+                                new CertificateRequest(
+                                        role, pair.getPublic().getEncoded(), names, tenant)),
+                        RESPONSE_MS);
+        return IssuedCertificate.parse(
+                new String(chain, UTF_8)
+                        + PemFile.format("PRIVATE KEY", pair.getPrivate().getEncoded()));
+    }
+}

@@ -1,0 +1,57 @@
+package io.berth.tls;
+
+import io.berth.concurrent.BackgroundThread;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/** Obtains and renews the certificate of a control port in the background. Thread-safe. */
+public final class CertificateKeeper implements AutoCloseable {
+    private static final long PERIOD_MS = 1_000;
+
+    private final Source source;
+    private final RenewalLog log;
+    private final BackgroundThread thread =
+            new BackgroundThread("berth-certificate", 0, this::keep);
+    private volatile IssuedCertificate current;
+
+    /** Issues a certificate, or asks a node for one. */
+    public interface Source {
+        IssuedCertificate next() throws IOException;
+    }
+
+    /** Starts the thread. {@code first} is null if there is no certificate yet. */
+    public CertificateKeeper(
+            final IssuedCertificate first, final Source source, final Consumer<String> log) {
+        this.source = source;
+        this.log = new RenewalLog("the control port", log);
+        current = first;
+        if (first != null) {
+            this.log.onIssued(first);
+        }
+        thread.start();
+    }
+
+    /** Returns the newest certificate, even if it has expired, or null if there is none yet. */
+    public IssuedCertificate current() {
+        return current;
+    }
+
+    private void keep() {
+        do {
+            try {
+                if (current == null || current.needsRenewal(Instant.now())) {
+                    current = source.next();
+                    log.onIssued(current);
+                }
+            } catch (final IOException | RuntimeException | OutOfMemoryError failure) {
+                log.onFailure(current, failure);
+            }
+        } while (!thread.pause(PERIOD_MS));
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

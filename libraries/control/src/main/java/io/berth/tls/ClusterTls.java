@@ -1,0 +1,198 @@
+package io.berth.tls;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
+import io.berth.config.UserFiles;
+import io.berth.storage.DurableFiles;
+import io.berth.storage.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * How this process reaches the control ports of one cluster. A service uses its own settings for
+ * every address. Any other program may talk to several clusters, so it finds the CA by address.
+ * Thread-safe.
+ */
+public final class ClusterTls {
+    private static final String VARIABLE = "BERTH_CA";
+    private static final ClusterTls PLAIN = new ClusterTls(TlsSettings.OFF, null);
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[[0:]+:1]):\\d+");
+    private static final Map<String, ClusterTls> GIVEN = new ConcurrentHashMap<>();
+
+    /** The addresses that clusters have named. They never override what the user has chosen. */
+    private static final Map<String, ClusterTls> LEARNED = new ConcurrentHashMap<>();
+
+    private static volatile ClusterTls ofProcess;
+
+    private final TlsSettings settings;
+
+    /** Null until the CA's file has been read. */
+    private volatile byte[] fingerprint;
+
+    private ClusterTls(final TlsSettings settings, final byte[] fingerprint) {
+        this.settings = settings;
+        this.fingerprint = fingerprint;
+    }
+
+    /** Returns the SHA-256 of a certificate, which has 32 bytes. */
+    public static byte[] fingerprint(final X509Certificate certificate) {
+        try {
+            return Sha256.bytesOf(certificate.getEncoded());
+        } catch (final GeneralSecurityException ex) {
+            throw new IllegalArgumentException(ex);
+        }
+    }
+
+    /** Requires TLS under the CA with this {@link #fingerprint}. */
+    public static ClusterTls pinned(final byte[] fingerprint) {
+        return new ClusterTls(
+                new TlsSettings(TlsSettings.Mode.REQUIRED, null), fingerprint.clone());
+    }
+
+    /** Applies a service's settings to all channels that its process creates from now on. */
+    public static void useInProcess(final TlsSettings settings) {
+        ofProcess = new ClusterTls(settings, null);
+    }
+
+    /** Applies a service's settings to the channels that a command creates for that cluster. */
+    public static void use(final String ingress, final TlsSettings settings) {
+        final ClusterTls tls = settings.isOn() ? new ClusterTls(settings, null) : null;
+        IngressEndpoints.addresses(ingress)
+                .forEach(address -> GIVEN.compute(address, (same, previous) -> tls));
+    }
+
+    /**
+     * Makes this and later commands of the user require TLS for a cluster.
+     *
+     * @param configDirectory the user's {@code ~/.config/berth}, which need not exist.
+     */
+    public static void saveForUser(
+            final Path configDirectory, final String ingress, final X509Certificate ca)
+            throws IOException {
+        for (final String address : IngressEndpoints.addresses(ingress)) {
+            final Path file = fileOf(configDirectory, address);
+            DurableFiles.createDirectories(file.getParent());
+            DurableFiles.write(file, PemFile.format(ca).getBytes(UTF_8));
+            GIVEN.put(
+                    address,
+                    new ClusterTls(
+                            new TlsSettings(TlsSettings.Mode.REQUIRED, file), fingerprint(ca)));
+        }
+    }
+
+    /**
+     * Finds the CA of the cluster that has these {@code host:port}. One known address is enough.
+     */
+    public static ClusterTls of(final List<String> addresses) {
+        return ofProcess != null
+                ? ofProcess
+                : find(
+                        addresses,
+                        UserFiles.configDirectory(),
+                        UserFiles.path(System.getProperty("berth.ca", System.getenv(VARIABLE))));
+    }
+
+    static ClusterTls find(
+            final List<String> addresses, final Path configDirectory, final Path ofVariable) {
+        final List<Function<String, ClusterTls>> sources =
+                List.of(
+                        GIVEN::get,
+                        address -> saved(fileOf(configDirectory, address)),
+                        LEARNED::get);
+        for (final Function<String, ClusterTls> source : sources) {
+            for (final String address : addresses) {
+                final ClusterTls found = source.apply(address);
+                if (found != null) {
+                    return found;
+                }
+            }
+        }
+        if (ofVariable == null) {
+            return PLAIN;
+        }
+        // The variable names no cluster, and must not lock the user out of a plain local one.
+        final boolean isLocal = addresses.stream().allMatch(ClusterTls::isLoopback);
+        return new ClusterTls(
+                new TlsSettings(
+                        isLocal ? TlsSettings.Mode.OPTIONAL : TlsSettings.Mode.REQUIRED,
+                        ofVariable),
+                null);
+    }
+
+    private static ClusterTls saved(final Path file) {
+        return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+                ? new ClusterTls(new TlsSettings(TlsSettings.Mode.REQUIRED, file), null)
+                : null;
+    }
+
+    private static Path fileOf(final Path configDirectory, final String address) {
+        return configDirectory
+                .resolve("ca")
+                .resolve(address.replaceAll("[\\[\\]]", "").replaceAll("[^\\w.]", "-") + ".crt");
+    }
+
+    /** Returns what to do if the server at this address has refused clear text. */
+    public static String adviceFor(final String address) {
+        return ofProcess != null
+                ? "it requires TLS: set berth.tls=required for this process too"
+                : "it requires TLS: copy ca.crt from a node's host to %s, or name it in %s"
+                        .formatted(fileOf(UserFiles.configDirectory(), address), VARIABLE);
+    }
+
+    private static boolean isLoopback(final String address) {
+        return LOOPBACK.matcher(address).matches();
+    }
+
+    /**
+     * Notes that these addresses belong to the same cluster, so that {@link #of} finds it by them.
+     */
+    public void extendTo(final Collection<String> addresses) {
+        if (isOn() && this != ofProcess) {
+            addresses.forEach(address -> LEARNED.put(address, this));
+        }
+    }
+
+    public boolean isOn() {
+        return settings.isOn();
+    }
+
+    /** Whether no request to this address can cross a network in clear text. */
+    public boolean isPrivate(final String address) {
+        return settings.isRequired() || isLoopback(address);
+    }
+
+    /** Whether to repeat a request in clear text after this result of {@link TlsClient#explain}. */
+    public boolean fallsBackAfter(final Throwable failure) {
+        return !settings.isRequired()
+                && failure instanceof TlsMismatch mismatch
+                && mismatch.isServerPlain();
+    }
+
+    /** Returns the client for servers of this role. Call it only if TLS is on. */
+    public TlsClient client(final ServerRole role) throws IOException {
+        if (fingerprint == null) {
+            try {
+                fingerprint = fingerprint(settings.readAuthority());
+            } catch (final ConfigurationException ex) {
+                throw TlsMismatch.of(ex.getMessage());
+            }
+        }
+        return TlsClient.of(
+                new TlsClient.Expected(
+                        HexFormat.of().formatHex(fingerprint), role, settings.authority()));
+    }
+}

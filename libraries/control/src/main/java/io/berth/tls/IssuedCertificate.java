@@ -1,0 +1,107 @@
+package io.berth.tls;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/** A server's certificate from the cluster's CA, with its private key. Immutable. */
+public final class IssuedCertificate {
+    /** A new certificate is already valid on a host whose clock is this far behind. */
+    public static final Duration CLOCK_SKEW = Duration.ofDays(1);
+
+    private final PrivateKey key;
+    private final X509Certificate own;
+    private final X509Certificate authority;
+    private final SSLContext context;
+
+    public IssuedCertificate(
+            final PrivateKey key, final X509Certificate own, final X509Certificate authority)
+            throws IOException {
+        this.key = key;
+        this.own = own;
+        this.authority = authority;
+        try {
+            // The store stays in memory, where PKCS #12 would only spend time on deriving keys.
+            final KeyStore store = KeyStore.getInstance("JKS");
+            store.load(null, null);
+            store.setKeyEntry("own", key, new char[0], new X509Certificate[] {own, authority});
+            final KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+            keys.init(store, new char[0]);
+            context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), new TrustManager[0], null);
+        } catch (final GeneralSecurityException ex) {
+            throw new IOException("the certificate cannot be used: " + ex.getMessage(), ex);
+        }
+    }
+
+    /** Returns a key pair on the curve P-256, which browsers accept too. */
+    public static KeyPair newKeyPair() throws IOException {
+        try {
+            final KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            return generator.generateKeyPair();
+        } catch (final GeneralSecurityException ex) {
+            throw new IOException("cannot create a key: " + ex.getMessage(), ex);
+        }
+    }
+
+    /**
+     * Reads a certificate, its CA and its key in PEM. The exception never shows any of the text.
+     */
+    public static IssuedCertificate parse(final String text) throws IOException {
+        final PemFile pem = new PemFile(text);
+        try {
+            final List<X509Certificate> chain = pem.certificates();
+            if (chain.size() == 2 && pem.hasKey()) {
+                chain.get(0).verify(chain.get(1).getPublicKey());
+                return new IssuedCertificate(
+                        pem.keyLike(chain.get(0).getPublicKey()), chain.get(0), chain.get(1));
+            }
+        } catch (final GeneralSecurityException ignored) {
+            // The parser's message could reveal a part of the key.
+        }
+        throw new IOException("the certificate is truncated or damaged");
+    }
+
+    /** Returns what {@link #parse} reads, which includes the private key. */
+    public String text() {
+        return PemFile.format(own)
+                + PemFile.format(authority)
+                + PemFile.format("PRIVATE KEY", key.getEncoded());
+    }
+
+    public X509Certificate own() {
+        return own;
+    }
+
+    public X509Certificate authority() {
+        return authority;
+    }
+
+    public SSLContext context() {
+        return context;
+    }
+
+    public Instant expires() {
+        return own.getNotAfter().toInstant();
+    }
+
+    /** Whether a third of its life is over, or it was issued by a clock that was far ahead. */
+    public boolean needsRenewal(final Instant now) {
+        final Instant start = own.getNotBefore().toInstant();
+        final Instant issued = start.plus(CLOCK_SKEW);
+        return now.isBefore(start)
+                || now.isAfter(issued.plus(Duration.between(issued, expires()).dividedBy(3)));
+    }
+}

@@ -1,0 +1,2 @@
+/** Issues the certificates of workers and front ends. */
+package io.berth.registry.tls;
