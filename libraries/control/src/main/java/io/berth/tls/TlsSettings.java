@@ -68,4 +68,12 @@ public record TlsSettings(Mode mode, Path authority) {
                 "cannot read the cluster's CA in %s (%s): copy ca.crt from a node's host, where 'berth node master-key' writes it"
                         .formatted(authority, cause));
     }
+
+    /** Returns these settings, or throws as {@link #readAuthority} does if they need that file. */
+    public TlsSettings checked() {
+        if (isOn()) {
+            readAuthority();
+        }
+        return this;
+    }
 }

@@ -7,6 +7,7 @@ import io.berth.errors.UserError;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
+import io.berth.front.tls.FrontTlsSettings;
 import io.berth.metrics.HttpAddress;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ExpiryConverter;
@@ -18,6 +19,7 @@ import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.local.LocalFrontEnds;
 import io.berth.ops.setup.SetUpCommand;
+import io.berth.storage.PrivateFiles;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,6 +85,10 @@ public final class FrontEndCommand {
             HostSettings.makeDirectories(key.getParent());
             final Identity identity = Identity.loadOrMake(key);
             serviceUser(output).give(key);
+            serviceUser(output)
+                    .give(
+                            PrivateFiles.createDirectory(
+                                    key.resolveSibling(FrontTlsSettings.DIRECTORY)));
             AccessKeys.loadOrMake(accessKeys);
             serviceUser(output).give(accessKeys);
             write(settings, draft -> FrontEndSettings.load(draft, warning -> {}));

@@ -11,6 +11,7 @@ import io.berth.errors.UserError;
 import io.berth.front.BerthFrontEnd;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKeys;
+import io.berth.front.tls.FrontTlsSettings;
 import io.berth.front.trace.TraceSettings;
 import io.berth.metrics.HttpAddress;
 import io.berth.transport.FreePorts;
@@ -80,8 +81,9 @@ public final class LocalFrontEnds {
 
     private static boolean hasTls(final LocalProcess process) {
         try {
-            return ProcessProperties.load(file(process)).text(FrontEndSettings.TLS_CERTIFICATE)
-                    != null;
+            final ProcessProperties settings = ProcessProperties.load(file(process));
+            return settings.text(FrontEndSettings.TLS_CERTIFICATE) != null
+                    || "cluster".equalsIgnoreCase(settings.text(FrontTlsSettings.KEY));
         } catch (final ConfigurationException unreadable) {
             return false;
         }

@@ -3,6 +3,7 @@ package io.berth.front;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
 import io.berth.metrics.HttpAddress;
+import io.berth.tls.ClusterTls;
 import io.berth.transport.DriverSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ public final class BerthFrontEnd {
 
     private static int run(final FrontEndSettings settings, final ProcessLog log) {
 
+        ClusterTls.useInProcess(settings.tls().internal().checked());
         final FrontEnd frontEnd;
         try {
             frontEnd = FrontEnd.start(settings, log);

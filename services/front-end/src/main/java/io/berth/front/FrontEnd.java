@@ -9,6 +9,7 @@ import io.berth.client.warmup.CallWarmUp;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
+import io.berth.control.CertificateRequest;
 import io.berth.events.EventClient;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.CertificateDirectory;
@@ -39,6 +40,8 @@ import io.berth.front.logs.LogsRoutes;
 import io.berth.front.lookup.OutageLog;
 import io.berth.front.page.PageRoutes;
 import io.berth.front.sts.StsRoutes;
+import io.berth.front.tls.ClusterCertificates;
+import io.berth.front.tls.HttpsCertificates;
 import io.berth.front.trace.SpanSender;
 import io.berth.front.trace.Tracer;
 import io.berth.front.url.HttpCalls;
@@ -50,11 +53,13 @@ import io.berth.invoker.OnDemandClient;
 import io.berth.invoker.OnceInvoker;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
+import io.berth.tls.ServerRole;
 import io.berth.transport.EpollLoop;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -70,11 +75,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final FrontEndSettings settings;
     private final Consumer<String> log;
 
-    /** Null without TLS. */
-    private final ServerCertificate certificate;
-
-    /** Null if hosts have no certificates of their own. */
-    private final CertificateDirectory hostCertificates;
+    private final HttpsCertificates certificates;
 
     /** Null if no access log is configured. */
     private final AccessLog accessLog;
@@ -97,15 +98,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private FrontEnd(final FrontEndSettings settings, final Consumer<String> log) {
         this.settings = settings;
         this.log = log;
-        certificate =
-                settings.tlsCertificate() == null
-                        ? null
-                        : new ServerCertificate(
-                                settings.tlsCertificate(), settings.tlsKey(), Clock.systemUTC());
-        hostCertificates =
-                settings.tlsDirectory() == null
-                        ? null
-                        : new CertificateDirectory(settings.tlsDirectory(), Clock.systemUTC(), log);
+        certificates = openCertificates();
         accessLog = settings.accessLog() == null ? null : openAccessLog();
         final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
         cell = new ClusterClients(handle, settings.pipelining(), log);
@@ -127,9 +120,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         server = new HttpServer(routes(nodes, notes), gate, settings.limits(), log);
         server.trust(settings.proxies());
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
-        if (certificate != null) {
-            server.requireTls(host -> certificateOf(host).context());
-            log.accept(certificate.toString());
+        if (settings.isHttps()) {
+            server.requireTls(certificates::select);
         }
         if (accessLog != null) {
             server.logTo(accessLog);
@@ -142,15 +134,40 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                                 new FrontCallPath(
                                         settings.calls(),
                                         settings.accessKeys() != null,
-                                        certificate),
+                                        certificates.forWarmUp()),
                         cell.calls()::submittedCalls,
                         log);
     }
 
-    private ServerCertificate certificateOf(final String host) {
+    private HttpsCertificates openCertificates() {
         final ServerCertificate own =
-                host == null || hostCertificates == null ? null : hostCertificates.find(host);
-        return own == null ? certificate : own;
+                settings.tlsCertificate() == null
+                        ? null
+                        : new ServerCertificate(
+                                settings.tlsCertificate(), settings.tlsKey(), Clock.systemUTC());
+        if (own != null) {
+            log.accept(own.toString());
+        }
+        return new HttpsCertificates(
+                own,
+                settings.tlsDirectory() == null
+                        ? null
+                        : new CertificateDirectory(settings.tlsDirectory(), Clock.systemUTC(), log),
+                settings.tls().issued() == null ? null : certificatesOfCluster());
+    }
+
+    private ClusterCertificates certificatesOfCluster() {
+        final AnyNode nodes =
+                new AnyNode(
+                        settings.ingress(),
+                        new ClusterHandle(settings.ingress(), settings.keyFile())::identity);
+        return new ClusterCertificates(
+                settings.tls(),
+                settings.address(),
+                settings.hosts(),
+                (names, tenant) ->
+                        CertificateRequest.send(nodes, ServerRole.FRONT_END, names, tenant),
+                log);
     }
 
     private AccessLog openAccessLog() {
@@ -261,12 +278,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 settings.accessKeys().refresh(log);
                 nameTenants();
             }
-            if (certificate != null) {
-                certificate.refresh(log);
-            }
-            if (hostCertificates != null) {
-                hostCertificates.refresh(log);
-            }
+            certificates.refresh(log);
             if (settings.hosts().assignments() != null) {
                 settings.hosts().assignments().refresh(log);
             }
@@ -299,6 +311,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         if (!hasLeader() && (!cell.leader().isWithinPolicy() || cell.calls().isCutOff())) {
             return HealthRoutes.NO_LEADER;
         }
+        if (certificates.isWaiting()) {
+            return "it has no TLS certificate yet, and its log says why";
+        }
         return warmUp.ready().isDone() ? null : "it is warming up";
     }
 
@@ -320,16 +335,13 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         if (settings.accessKeys() != null) {
             addFault(samples, "access-keys", settings.accessKeys().isFaulty());
         }
-        if (certificate != null) {
-            addFault(
-                    samples,
-                    "certificate",
-                    certificate.isFaulty()
-                            || hostCertificates != null && hostCertificates.isFaulty());
+        final Optional<Instant> expiry = certificates.firstExpiry();
+        if (expiry.isPresent()) {
+            addFault(samples, "certificate", certificates.isFaulty());
             samples.add(
                     "berth_front_certificate_expiry_timestamp_seconds",
                     "When the first of the TLS certificates in use expires",
-                    firstExpiry().getEpochSecond());
+                    expiry.get().getEpochSecond());
         }
         if (settings.hosts().assignments() != null) {
             addFault(samples, "hosts", settings.hosts().assignments().isFaulty());
@@ -340,13 +352,6 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         if (spans != null) {
             spans.collect(samples);
         }
-    }
-
-    private Instant firstExpiry() {
-        final Instant own = certificate.expires();
-        return hostCertificates == null
-                ? own
-                : hostCertificates.expires().filter(own::isAfter).orElse(own);
     }
 
     private static void addFault(final Samples samples, final String file, final boolean isFaulty) {
@@ -374,6 +379,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         }
         care.close();
         refresher.close();
+        certificates.close();
         warmUp.close();
         secondClient.close();
         cell.close();

@@ -12,6 +12,7 @@ import io.berth.front.host.HostAssignments;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.HttpLimits;
 import io.berth.front.http.TrustedProxies;
+import io.berth.front.tls.FrontTlsSettings;
 import io.berth.front.trace.TraceSettings;
 import io.berth.metrics.HttpAddress;
 import io.berth.routes.HostNames;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  * @param calls the options, such as timeouts, that apply to every call.
  * @param drainNs how long open requests may take to finish after SIGTERM.
  * @param drainNoticeNs how long a proxy gets before that to notice that {@code /ready} fails.
- * @param tlsCertificate the certificate file, or null to serve plain HTTP.
+ * @param tlsCertificate the certificate file, or null if it has none of its own.
  * @param tlsKey the private key file; defaults to the certificate file.
  * @param accessLog the access log file, or null for none.
  * @param tracing which calls are traced, and where their spans go.
@@ -57,6 +58,7 @@ public record FrontEndSettings(
         TraceSettings tracing,
         Hosts hosts,
         Path tlsDirectory,
+        FrontTlsSettings tls,
         WarmUpSettings warmUp,
         boolean pipelining,
         TrustedProxies proxies) {
@@ -98,13 +100,11 @@ public record FrontEndSettings(
         final ProcessProperties properties = ProcessProperties.load(file);
         final Path accessKeys = properties.path(ACCESS_KEYS);
         final Path tlsKey = properties.path(TLS_KEY);
-        final Path tlsDirectory = properties.path(TLS_DIRECTORY);
-        if (tlsDirectory != null && !Files.isDirectory(tlsDirectory)) {
-            throw ProcessProperties.bad(
-                    TLS_DIRECTORY, tlsDirectory.toString(), "a directory of certificates");
-        }
+        final Path tlsDirectory = tlsDirectory(properties);
+        final FrontTlsSettings tls =
+                FrontTlsSettings.read(properties, properties.pathOrSibling(KEY, "key"));
         final Path certificate =
-                tlsKey == null && tlsDirectory == null
+                tlsKey == null && (tlsDirectory == null || tls.issued() != null)
                         ? properties.path(TLS_CERTIFICATE)
                         : properties.requiredPath(
                                 TLS_CERTIFICATE,
@@ -142,6 +142,7 @@ public record FrontEndSettings(
                         TraceSettings.read(properties),
                         hosts(properties),
                         tlsDirectory,
+                        tls,
                         WarmUpSettings.read(properties, Duration.ofSeconds(15)),
                         properties.choice(InvokeClientContext.PIPELINING, Switch.class, Switch.ON)
                                 == Switch.ON,
@@ -155,6 +156,15 @@ public record FrontEndSettings(
                     "a loopback address, because " + ACCESS_KEYS + " is not set");
         }
         return settings;
+    }
+
+    private static Path tlsDirectory(final ProcessProperties properties) {
+        final Path directory = properties.path(TLS_DIRECTORY);
+        if (directory != null && !Files.isDirectory(directory)) {
+            throw ProcessProperties.bad(
+                    TLS_DIRECTORY, directory.toString(), "a directory of certificates");
+        }
+        return directory;
     }
 
     private static TrustedProxies proxies(final ProcessProperties properties) {
@@ -246,7 +256,11 @@ public record FrontEndSettings(
 
     /** Returns the front end's URL, such as {@code http://127.0.0.1:9000}. */
     public String url() {
-        return (tlsCertificate == null ? "http://" : "https://")
+        return (isHttps() ? "https://" : "http://")
                 + NetUtil.toSocketAddressString(address.getHostString(), address.getPort());
+    }
+
+    public boolean isHttps() {
+        return tlsCertificate != null || tls.issued() != null;
     }
 }

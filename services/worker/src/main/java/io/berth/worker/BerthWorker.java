@@ -167,13 +167,10 @@ public final class BerthWorker {
 
     private static void useTls(final TlsSettings tls) {
         try {
-            if (tls.isOn()) {
-                tls.readAuthority();
-            }
+            ClusterTls.useInProcess(tls.checked());
         } catch (final ConfigurationException problem) {
             throw WorkerStartException.badConfiguration(problem.getMessage());
         }
-        ClusterTls.useInProcess(tls);
     }
 
     /** Redirects System.out and System.err to the function logs. The worker's log is unaffected. */

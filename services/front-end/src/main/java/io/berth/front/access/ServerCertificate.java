@@ -25,9 +25,10 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /** A front end's TLS certificate, which is reloaded when its PEM files change. Thread-safe. */
-public final class ServerCertificate {
+public final class ServerCertificate implements ServedCertificate {
     private static final int MAX_BYTES = 1 << 20;
     private static final int DNS_NAME = 2;
+    private static final int IP_ADDRESS = 7;
 
     private final Path certificateFile;
     private final Path keyFile;
@@ -55,12 +56,12 @@ public final class ServerCertificate {
         current = load(readFiles());
     }
 
-    /** Returns the context for a new connection. */
+    @Override
     public SslContext context() {
         return current.context;
     }
 
-    /** Returns the server's own certificate, without its issuers. */
+    @Override
     public X509Certificate own() {
         return current.own;
     }
@@ -68,6 +69,13 @@ public final class ServerCertificate {
     /** Returns the host names and wildcards that the certificate is valid for. */
     List<String> names() {
         return current.names;
+    }
+
+    /** Whether it is valid for a host in lower case. Null stands for any IP address. */
+    public boolean covers(final String host) {
+        return host == null
+                ? !namesIn(own(), IP_ADDRESS).isEmpty()
+                : names().contains(host) || names().contains(host.replaceFirst("^[^.]+", "*"));
     }
 
     public Instant expires() {
@@ -137,7 +145,7 @@ public final class ServerCertificate {
                     texts,
                     SslContextBuilder.forServer(key, chain).sslProvider(SslProvider.JDK).build(),
                     chain.get(0),
-                    namesIn(chain.get(0)));
+                    namesIn(chain.get(0), DNS_NAME));
         } catch (final SSLException | IllegalArgumentException ex) {
             throw bad(
                     certificateFile,
@@ -147,12 +155,12 @@ public final class ServerCertificate {
         }
     }
 
-    private List<String> namesIn(final X509Certificate certificate) {
+    private List<String> namesIn(final X509Certificate certificate, final int kind) {
         try {
             return Objects.requireNonNullElse(
                             certificate.getSubjectAlternativeNames(), List.<List<?>>of())
                     .stream()
-                    .filter(name -> name.get(0).equals(DNS_NAME))
+                    .filter(name -> name.get(0).equals(kind))
                     .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
                     .toList();
         } catch (final GeneralSecurityException ex) {

@@ -92,6 +92,29 @@ public final class Hosts {
         return host.orElse(null);
     }
 
+    /** Returns the names by which the API may be reached: its own, and the bare domains. */
+    public List<String> apiNames() {
+        return Stream.concat(apiHosts.stream(), domains.stream()).toList();
+    }
+
+    /**
+     * Returns a tenant's host with the name or wildcard that its certificate needs, or null for any
+     * other host. There is one such name for each tenant and domain, and one for each assignment.
+     */
+    public TenantHost certified(final String name) {
+        final TenantHost host = named(name);
+        if (host == null || host.tenant() == null) {
+            return null;
+        }
+        if (host.label() == null && assigned().containsKey(name)) {
+            return host;
+        }
+        final String wildcard = name.replaceFirst("^[^.]+", "*");
+        return host.label() != null || assigned().containsKey(wildcard)
+                ? new TenantHost(host.tenant(), host.label(), wildcard)
+                : null;
+    }
+
     private TenantHost named(final String name) {
         if (apiHosts.contains(name)) {
             return null;

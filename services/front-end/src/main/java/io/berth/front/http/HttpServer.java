@@ -25,6 +25,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -58,7 +59,7 @@ public final class HttpServer implements AutoCloseable {
     private final HttpLimits limits;
     final Traffic traffic;
     private final RequestRouter dispatcher;
-    private Function<String, SslContext> tls;
+    private Function<String, CompletableFuture<SslContext>> tls;
     private ExecutorService handshakes;
     private Channel listener;
 
@@ -78,7 +79,7 @@ public final class HttpServer implements AutoCloseable {
      * this before {@link #listen}. {@code contexts} is queried for each new connection, with the
      * host name that its client sends, or null.
      */
-    public void requireTls(final Function<String, SslContext> contexts) {
+    public void requireTls(final Function<String, CompletableFuture<SslContext>> contexts) {
         tls = contexts;
         // If the handshake queue is full, the new connection is closed.
         handshakes =

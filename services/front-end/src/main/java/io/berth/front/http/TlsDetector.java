@@ -1,5 +1,6 @@
 package io.berth.front.http;
 
+import io.berth.errors.Errors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,7 +9,9 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Promise;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -20,7 +23,7 @@ final class TlsDetector extends ByteToMessageDecoder {
     private static final int RECORD_HEADER = 5;
     private static final int MAX_CLIENT_HELLO = 64 << 10;
 
-    private final Function<String, SslContext> contexts;
+    private final Function<String, CompletableFuture<SslContext>> contexts;
     private final Executor handshakes;
     private final Runnable onTls;
 
@@ -29,7 +32,7 @@ final class TlsDetector extends ByteToMessageDecoder {
      * @param handshakes runs the handshake cryptography, which would stall the event loop.
      */
     TlsDetector(
-            final Function<String, SslContext> contexts,
+            final Function<String, CompletableFuture<SslContext>> contexts,
             final Executor handshakes,
             final Runnable onTls) {
         this.contexts = contexts;
@@ -55,12 +58,25 @@ final class TlsDetector extends ByteToMessageDecoder {
                 .replace(
                         this,
                         null,
-                        new SniHandler(contexts::apply, MAX_CLIENT_HELLO, 0) {
+                        new SniHandler(this::select, MAX_CLIENT_HELLO, 0) {
                             @Override
                             protected SslHandler newSslHandler(
                                     final SslContext context, final ByteBufAllocator allocator) {
                                 return context.newHandler(allocator, tasks);
                             }
                         });
+    }
+
+    private Promise<SslContext> select(final String host, final Promise<SslContext> promise) {
+        contexts.apply(host)
+                .whenComplete(
+                        (context, failure) -> {
+                            if (failure == null) {
+                                promise.trySuccess(context);
+                            } else {
+                                promise.tryFailure(Errors.causeOf(failure));
+                            }
+                        });
+        return promise;
     }
 }

@@ -9,7 +9,7 @@ import io.berth.client.warmup.BlockingHttp;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.StandInLink;
 import io.berth.front.access.LoopbackAuthenticator;
-import io.berth.front.access.ServerCertificate;
+import io.berth.front.access.ServedCertificate;
 import io.berth.front.access.WarmUpKey;
 import io.berth.front.gateway.Gateway;
 import io.berth.front.gateway.ServedSite;
@@ -83,7 +83,7 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
     public FrontCallPath(
             final InvokeOptions options,
             final boolean isSigned,
-            final ServerCertificate certificate)
+            final ServedCertificate certificate)
             throws IOException {
         tls = certificate == null ? null : new OwnTls(certificate.own());
         final int workerPort = StandInLink.freePortPair();
@@ -109,7 +109,7 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
                         line -> {});
         if (certificate != null) {
             final SslContext context = certificate.context();
-            server.requireTls(host -> context);
+            server.requireTls(host -> CompletableFuture.completedFuture(context));
         }
         server.forEachLoop(loop -> EpollLoop.offer(client.dutyCycle(), loop));
         request =

@@ -79,7 +79,9 @@ class HandshakeTasksTest {
                         new Routes(),
                         new LoopbackAuthenticator(),
                         Served.ROOMY,
-                        server -> server.requireTls(host -> context))) {
+                        server ->
+                                server.requireTls(
+                                        host -> CompletableFuture.completedFuture(context)))) {
             final CompletableFuture<Void> resumed = new CompletableFuture<>();
             served.server.forEachLoop(loop -> pause(loop, resumed));
             try {

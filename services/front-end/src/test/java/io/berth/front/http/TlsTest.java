@@ -18,6 +18,7 @@ import io.berth.front.access.AccessKeys;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.host.Hosts;
+import io.berth.front.tls.FrontTlsSettings;
 import io.berth.front.trace.TraceSettings;
 import io.berth.front.warmup.FrontCallPath;
 import io.berth.metrics.MetricsServer;
@@ -40,6 +41,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -135,7 +137,11 @@ class TlsTest {
                         routes,
                         new LoopbackAuthenticator(),
                         Served.ROOMY,
-                        server -> server.requireTls(host -> certificate.context()));
+                        server ->
+                                server.requireTls(
+                                        host ->
+                                                CompletableFuture.completedFuture(
+                                                        certificate.context())));
     }
 
     private Peer trusting(final String name) throws Exception {
@@ -312,6 +318,7 @@ class TlsTest {
                 TraceSettings.OFF,
                 Hosts.LOCAL,
                 Files.createDirectories(live.resolve("hosts")),
+                FrontTlsSettings.OFF,
                 WarmUpSettings.OFF,
                 true,
                 TrustedProxies.NONE);

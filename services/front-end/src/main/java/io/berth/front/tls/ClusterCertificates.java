@@ -1,0 +1,231 @@
+package io.berth.front.tls;
+
+import io.berth.concurrent.BackgroundThread;
+import io.berth.control.ControlException;
+import io.berth.front.access.ServedCertificate;
+import io.berth.front.host.Hosts;
+import io.berth.front.host.TenantHost;
+import io.berth.tls.IssuedCertificate;
+import io.berth.tls.RenewalLog;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A front end's certificates from the cluster: one for the API, and one for each name of {@link
+ * Hosts#certified}, which is issued during the first handshake that needs it. So no certificate
+ * reveals other tenants. Thread-safe.
+ */
+public final class ClusterCertificates implements AutoCloseable {
+    /** Host names are in lower case, so none is equal to this. */
+    private static final String API = "API";
+
+    private static final long PERIOD_MS = 1_000;
+    private static final long HANDSHAKE_WAIT_S = 8;
+    private static final int MAX_WAITING = 256;
+
+    private final InetSocketAddress address;
+    private final Hosts hosts;
+    private final Nodes nodes;
+    private final Consumer<String> log;
+    private final StoredCertificates stored;
+    private final RenewalLog apiLog;
+    private final RenewalLog hostsLog;
+    private final Map<String, Held> held = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Held>> waiting = new ConcurrentHashMap<>();
+
+    /** One thread, so that invented names cannot flood the nodes. */
+    private final Executor firstRequests = BackgroundThread.onDemand("berth-front-issue");
+
+    private final BackgroundThread renewer =
+            new BackgroundThread("berth-front-renew", PERIOD_MS, this::keep);
+
+    /** A stored certificate may lack a name that the settings now have. */
+    private boolean isApiCurrent;
+
+    /** Sends a {@link io.berth.control.CertificateRequest}. */
+    public interface Nodes {
+        IssuedCertificate issue(List<String> names, String tenant) throws IOException;
+    }
+
+    private record Held(IssuedCertificate issued, SslContext context) implements ServedCertificate {
+        Held(final IssuedCertificate issued) {
+            this(
+                    issued,
+                    new JdkSslContext(
+                            issued.context(),
+                            false,
+                            null,
+                            IdentityCipherSuiteFilter.INSTANCE,
+                            null,
+                            ClientAuth.NONE,
+                            null,
+                            false));
+        }
+
+        @Override
+        public X509Certificate own() {
+            return issued.own();
+        }
+    }
+
+    /** Loads the stored certificates, and asks the nodes in the background. */
+    public ClusterCertificates(
+            final FrontTlsSettings settings,
+            final InetSocketAddress address,
+            final Hosts hosts,
+            final Nodes nodes,
+            final Consumer<String> log) {
+        this.address = address;
+        this.hosts = hosts;
+        this.nodes = nodes;
+        this.log = log;
+        apiLog = new RenewalLog("the API", log);
+        hostsLog = new RenewalLog("a tenant's hosts", log);
+        stored = new StoredCertificates(settings.issued(), log);
+        stored.load(settings.internal().readAuthority())
+                .forEach((name, issued) -> held.put(name, new Held(issued)));
+        renewer.start();
+    }
+
+    /** Returns null until a node has issued it for the first time. */
+    ServedCertificate ofApi() {
+        return held.get(API);
+    }
+
+    /**
+     * Completes with the certificate that covers a host, or with null. A null host stands for an
+     * address.
+     */
+    CompletableFuture<? extends ServedCertificate> find(final String name) {
+        final TenantHost host = name == null ? null : hosts.certified(name);
+        if (host == null) {
+            return CompletableFuture.completedFuture(
+                    name == null
+                                    || hosts.apiNames().contains(name)
+                                    || name.equalsIgnoreCase(address.getHostString())
+                            ? ofApi()
+                            : null);
+        }
+        final Held known = held.get(host.name());
+        if (known != null || waiting.size() >= MAX_WAITING) {
+            return CompletableFuture.completedFuture(known);
+        }
+        final CompletableFuture<Held> result = new CompletableFuture<>();
+        final CompletableFuture<Held> earlier = waiting.putIfAbsent(host.name(), result);
+        if (earlier != null) {
+            return earlier;
+        }
+        firstRequests.execute(
+                () -> {
+                    if (!result.isDone() && !held.containsKey(host.name())) {
+                        request(host);
+                    }
+                    waiting.remove(host.name());
+                    result.complete(held.get(host.name()));
+                });
+        return result.completeOnTimeout(null, HANDSHAKE_WAIT_S, TimeUnit.SECONDS);
+    }
+
+    /** Returns when each certificate in use expires. */
+    Stream<Instant> expiries() {
+        return held.entrySet().stream()
+                .filter(one -> one.getKey().equals(API) || hostOf(one.getKey()) != null)
+                .map(one -> one.getValue().issued.expires());
+    }
+
+    /** Returns null if no host needs the certificate of this name any more. */
+    private TenantHost hostOf(final String name) {
+        final TenantHost host =
+                Optional.ofNullable(hosts.certified(name))
+                        .orElseGet(() -> hosts.certified(name.replace("*", "any")));
+        return host != null && host.name().equals(name) ? host : null;
+    }
+
+    private void keep() {
+        do {
+            renewApi();
+            renewHosts();
+        } while (!renewer.pause(PERIOD_MS));
+    }
+
+    private void renewApi() {
+        final Held api = held.get(API);
+        try {
+            if (!isApiCurrent || api.issued.needsRenewal(Instant.now())) {
+                apiLog.onIssued(hold(API, nodes.issue(ApiNames.of(address, hosts), "")));
+                isApiCurrent = true;
+            }
+        } catch (final IOException | RuntimeException failure) {
+            apiLog.onFailure(api == null ? null : api.issued, failure);
+        }
+    }
+
+    private void renewHosts() {
+        for (final Map.Entry<String, Held> one : held.entrySet()) {
+            final IssuedCertificate issued = one.getValue().issued;
+            if (one.getKey().equals(API) || !issued.needsRenewal(Instant.now())) {
+                continue;
+            }
+            final TenantHost host = hostOf(one.getKey());
+            if (host == null && issued.expires().isBefore(Instant.now())) {
+                drop(one.getKey());
+            } else if (host != null && !request(host)) {
+                return;
+            }
+        }
+    }
+
+    /** Returns false if the nodes cannot issue certificates now. */
+    private boolean request(final TenantHost host) {
+        final Held previous = held.get(host.name());
+        try {
+            hostsLog.onIssued(
+                    hold(
+                            host.name(),
+                            nodes.issue(
+                                    List.of(host.name()),
+                                    host.label() == null ? "" : host.tenant())));
+        } catch (final IOException | RuntimeException failure) {
+            if (!ControlException.is(failure, ControlException.NOT_FOUND)) {
+                hostsLog.onFailure(previous == null ? null : previous.issued, failure);
+                return false;
+            }
+            if (previous != null) {
+                drop(host.name());
+            }
+        }
+        return true;
+    }
+
+    private IssuedCertificate hold(final String name, final IssuedCertificate issued) {
+        stored.save(name, issued);
+        held.put(name, new Held(issued));
+        return issued;
+    }
+
+    private void drop(final String name) {
+        stored.delete(name);
+        held.remove(name);
+        log.accept("no longer needs the TLS certificate for " + name);
+    }
+
+    @Override
+    public void close() {
+        renewer.close();
+    }
+}

@@ -1,0 +1,2 @@
+/** Selects the certificate for each connection, and gets certificates from the cluster. */
+package io.berth.front.tls;
