@@ -5,6 +5,8 @@ import io.berth.config.JdkAccess;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.ops.access.AccessKeysCommand;
+import io.berth.ops.access.DomainsCommand;
 import io.berth.ops.apps.AppsCommand;
 import io.berth.ops.apps.DeployCommand;
 import io.berth.ops.cli.DurationConverter;
@@ -73,6 +75,8 @@ import picocli.CommandLine.ParseResult;
     ZonesCommand.class,
     PolicyCommand.class,
     KeysCommand.class,
+    AccessKeysCommand.class,
+    DomainsCommand.class,
     InvocationsCommand.class,
     InvokeCommand.class,
     EventsCommand.class,

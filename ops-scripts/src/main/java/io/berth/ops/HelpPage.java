@@ -41,6 +41,8 @@ final class HelpPage extends Help {
               zones            Evacuate and restore a zone
               policy           Show and change the cluster's policy
               keys             Create, authorise and revoke keys
+              access-keys      Create, list and revoke the access keys of AWS clients
+              domains          Assign custom hosts to tenants
               audit            Show who changed what, and when
 
             Set up a host:
@@ -118,6 +120,8 @@ final class HelpPage extends Help {
             berth tenants set shop --concurrency 200 --memory-quota 8GB
             berth workers drain worker-0 --deadline 5m
             berth policy set --snapshot-interval 30m
+            berth access-keys create shop --invoke-only --expires 90d
+            berth domains assign shop.example.com shop
             berth audit --since 7d --tenant shop
             berth node init --nodes 10.0.0.1,10.0.0.2,10.0.0.3 --operator PUBLIC_KEY
             berth worker join w1 --nodes 10.0.0.1,10.0.0.2,10.0.0.3 --memory 16GB

@@ -40,7 +40,13 @@ final class PulseWatch {
      * Forgets the policy, because the cluster refuses this client's key or has lost the feature.
      */
     void forget() {
-        contact = new LeaderContact(contact.heardNs(), contact.generation(), 0);
+        contact =
+                new LeaderContact(
+                        contact.heardNs(),
+                        contact.generation(),
+                        0,
+                        contact.cellEpoch(),
+                        contact.lastChange());
         core.bookings.payloadLimit = -1;
     }
 
@@ -100,7 +106,11 @@ final class PulseWatch {
             lastChange = pulse.lastChange();
             contact =
                     new LeaderContact(
-                            nowNs, contact.generation() + (isSame ? 0 : 1), pulse.outageNs());
+                            nowNs,
+                            contact.generation() + (isSame ? 0 : 1),
+                            pulse.outageNs(),
+                            cellEpoch,
+                            lastChange);
             core.bookings.payloadLimit = hasPolicy() ? pulse.maxPayloadLength() : -1;
         }
         core.session.arm(core.alarm);

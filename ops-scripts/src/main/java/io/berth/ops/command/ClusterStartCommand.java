@@ -196,9 +196,11 @@ public final class ClusterStartCommand extends ReportingCommand {
         out.println(
                 "front end (Lambda's API and web console): "
                         + cluster.frontEnds().url(0)
-                        + (cluster.frontEnds().accessKeys() == null
-                                ? ""
-                                : "; it requires an access key: 'berth front-end add-key'"));
+                        + (cluster.frontEnds().usesClusterAccess()
+                                ? "; it requires an access key: 'berth access-keys create'"
+                                : cluster.frontEnds().accessKeys() == null
+                                        ? ""
+                                        : "; it requires an access key: 'berth front-end add-key'"));
         cluster.eventMembers()
                 .forEach(
                         member ->

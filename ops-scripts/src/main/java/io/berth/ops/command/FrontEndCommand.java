@@ -9,8 +9,8 @@ import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.tls.FrontTlsSettings;
 import io.berth.metrics.HttpAddress;
+import io.berth.ops.access.AccessKeyOptions;
 import io.berth.ops.cli.Checks;
-import io.berth.ops.cli.ExpiryConverter;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Names;
 import io.berth.ops.cli.Subcommands;
@@ -26,9 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -186,19 +186,7 @@ public final class FrontEndCommand {
                 "To revoke a key, delete its line from the access key file."
             })
     static final class AddKeyCommand extends AccessCommand {
-        @Option(
-                names = "--invoke-only",
-                description =
-                        "The key can invoke the tenant's functions, but not read or change them.")
-        private boolean isInvokeOnly;
-
-        @Option(
-                names = "--expires",
-                paramLabel = "WHEN",
-                converter = ExpiryConverter.class,
-                description =
-                        "When the key stops working: 90d, 12h, 2030-01-31 (at 00:00 UTC) or 2030-01-31T12:00:00Z (default: never).")
-        private Instant expires;
+        @Mixin private AccessKeyOptions limits;
 
         @Override
         void handle(final Path file, final FrontEndSettings settings) throws IOException {
@@ -207,7 +195,7 @@ public final class FrontEndCommand {
                     isFirst
                             ? AccessKeys.loadOrMake(file.resolveSibling(AccessKeys.FILE_NAME))
                             : settings.accessKeys();
-            final AccessKey key = keys.add(tenant, isInvokeOnly, expires);
+            final AccessKey key = keys.add(tenant, limits.isInvokeOnly, limits.expires);
             if (isFirst) {
                 final HostSettings changed = new HostSettings(file);
                 changed.set(FrontEndSettings.ACCESS_KEYS, keys.file(), null);
@@ -221,10 +209,19 @@ public final class FrontEndCommand {
                     .println(
                             "added to "
                                     + keys.file()
-                                    + (expires == null ? "" : ", valid until " + expires)
+                                    + (limits.expires == null
+                                            ? ""
+                                            : ", valid until " + limits.expires)
                                     + (isFirst
-                                            ? "; restart the front end: until then it requires no key"
+                                            ? "; restart the front end: until then it "
+                                                    + (settings.usesClusterAccess()
+                                                            ? "denies the key"
+                                                            : "requires no key")
                                             : "; a front end that was started with this file reads it within a second, and any other needs a restart"));
+            if (settings.usesClusterAccess()) {
+                output.warn(
+                        "this key is only in that file; 'berth access-keys create' creates one for all front ends");
+            }
         }
     }
 
@@ -248,27 +245,21 @@ public final class FrontEndCommand {
             out.println(
                     settings.url()
                             + '/'
-                            + (settings.accessKeys() == null
-                                    ? ""
-                                    : "#ticket=" + ticket(settings.accessKeys())));
+                            + (settings.requiresAccessKeys() ? "#ticket=" + ticket(settings) : ""));
         }
 
-        private String ticket(final AccessKeys keys) {
-            return keys.all().stream()
-                    .filter(key -> key.tenant().equals(tenant))
-                    .filter(key -> !key.isInvokeOnly() && !key.isExpired(Instant.now()))
-                    // A link expires with its key, so pick the key that expires last.
-                    .min(
-                            Comparator.comparing(
-                                    AccessKey::expires,
-                                    Comparator.nullsFirst(Comparator.reverseOrder())))
+        private String ticket(final FrontEndSettings settings) {
+            return AccessKey.forConsole(
+                            settings.accessKeys() == null ? List.of() : settings.accessKeys().all(),
+                            tenant)
                     .orElseThrow(
                             () ->
                                     new UserError(
                                             "tenant "
                                                     + tenant
-                                                    + " has no access key that allows the web console:"
-                                                    + " create one with 'berth front-end add-key'"))
+                                                    + (settings.usesClusterAccess()
+                                                            ? " has no suitable key in this front end's file: for the cluster's keys, run 'berth access-keys link'"
+                                                            : " has no access key that allows the web console: create one with 'berth front-end add-key'")))
                     .ticket(Instant.now().plus(valid));
         }
     }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Configures and starts the front ends of a local cluster. */
@@ -176,6 +177,37 @@ public final class LocalFrontEnds {
         final List<LocalProcess> open = processes.stream().filter(LocalFrontEnds::isOpen).toList();
         open.forEach(process -> process.stop(STOP_LIMIT));
         return !open.isEmpty();
+    }
+
+    public boolean usesClusterAccess() {
+        return processes.stream().anyMatch(LocalFrontEnds::usesClusterAccess);
+    }
+
+    private static boolean usesClusterAccess(final LocalProcess process) {
+        return FrontEndSettings.usesClusterAccess(
+                ProcessProperties.load(file(process), Map.of(), new Properties()));
+    }
+
+    /** Makes the front ends use the cluster's access keys and hosts, which takes one restart. */
+    public void useClusterAccess(final Consumer<String> progress) throws IOException {
+        for (final LocalProcess process : processes) {
+            if (!usesClusterAccess(process)) {
+                PropertiesFile.update(file(process), Map.of(FrontEndSettings.ACCESS, "cluster"));
+                if (process.isRunning()) {
+                    progress.accept(
+                            "restarting " + process.name() + ", which now requires access keys");
+                    restart(process, STOP_LIMIT);
+                }
+            }
+        }
+    }
+
+    /** Restarts only this front end, on its port, and waits until it is ready. */
+    public void restart(final LocalProcess process, final Duration grace) {
+        process.stop(grace);
+        cluster.start(process);
+        await(process, "reach the cluster", () -> answers(process, "/ready?strict"));
+        cluster.failIfEnded(List.of(process));
     }
 
     /** Probes whether no access key is needed. The settings may be newer than the process. */

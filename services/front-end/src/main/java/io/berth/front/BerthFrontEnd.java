@@ -2,6 +2,7 @@ package io.berth.front;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
+import io.berth.control.SelfRestart;
 import io.berth.metrics.HttpAddress;
 import io.berth.tls.ClusterTls;
 import io.berth.transport.DriverSetup;
@@ -45,7 +46,7 @@ public final class BerthFrontEnd {
         System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
         DriverSetup.readOnlyReadableSockets();
         try {
-            exitCode = run(FrontEndSettings.load(Path.of(args[0]), log), log);
+            exitCode = run(Path.of(args[0]), log);
         } catch (final ConfigurationException problem) {
             log.accept(problem.getMessage());
             exitCode = USAGE;
@@ -56,7 +57,16 @@ public final class BerthFrontEnd {
         System.exit(exitCode);
     }
 
-    private static int run(final FrontEndSettings settings, final ProcessLog log) {
+    private static int run(final Path file, final ProcessLog log) {
+        final FrontEndSettings settings = FrontEndSettings.load(file, log);
+        final SelfRestart restart =
+                new SelfRestart(
+                        file,
+                        FrontEnd::check,
+                        () -> {
+                            log.accept("exits for a rolling restart");
+                            System.exit(0);
+                        });
 
         ClusterTls.useInProcess(settings.tls().internal().checked());
         final FrontEnd frontEnd;
@@ -73,7 +83,8 @@ public final class BerthFrontEnd {
         log.accept(
                 LISTENS
                         + settings.url()
-                        + (settings.accessKeys() == null ? ", without access keys" : ""));
+                        + (!settings.requiresAccessKeys() ? ", without access keys" : ""));
+        frontEnd.followLeader(restart);
         while (frontEnd.whyNotLive() == null || isEnding) {
             LockSupport.parkNanos(WATCH_NS);
         }

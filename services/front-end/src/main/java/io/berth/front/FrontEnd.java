@@ -10,9 +10,11 @@ import io.berth.concurrent.BackgroundThread;
 import io.berth.config.ProcessProperties;
 import io.berth.control.AnyNode;
 import io.berth.control.CertificateRequest;
+import io.berth.control.SelfRestart;
 import io.berth.events.EventClient;
-import io.berth.front.access.AccessKey;
+import io.berth.front.access.AccessLease;
 import io.berth.front.access.CertificateDirectory;
+import io.berth.front.access.ClusterKeys;
 import io.berth.front.access.KeyAuthenticator;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
@@ -56,14 +58,15 @@ import io.berth.metrics.Samples;
 import io.berth.tls.ServerRole;
 import io.berth.transport.EpollLoop;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /** A running front end: its routes, its HTTP server and its cluster clients. */
@@ -83,6 +86,10 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     /** Null if tracing is off. */
     private final SpanSender spans;
 
+    /** Null unless the front end uses the cluster's access keys. */
+    private final ClusterKeys clusterKeys;
+
+    private final LeaderFeed feed;
     private final ClusterClients cell;
     private final OnDemandClient secondClient;
     private final Catalog catalog;
@@ -108,16 +115,20 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         cell, handle, new EventSettings(handle, Duration.ofSeconds(10), true, log));
         control = new ControlPlane(catalog, cell.leader(), log);
         health = new HealthRoutes(this, this::hasLeader, System::nanoTime);
+        clusterKeys =
+                settings.usesClusterAccess()
+                        ? new ClusterKeys(
+                                new AccessLease(System::nanoTime),
+                                settings.accessKeys(),
+                                settings.revokedKeys())
+                        : null;
+        feed = new LeaderFeed(settings, cell, clusterKeys, () -> whyNotReady() == null, log);
         nameTenants();
-        final Authenticator gate =
-                settings.accessKeys() == null
-                        ? new LoopbackAuthenticator()
-                        : new KeyAuthenticator(settings.accessKeys(), Clock.systemUTC());
         final AnyNode nodes = cell.anyNode();
         final CallNotes notes = new LoggedNotes(nodes, log);
         spans = settings.tracing().isOn() ? startSpanSender() : null;
         invoker = new RecursionGuard(toCluster(nodes), control.recursion(), notes);
-        server = new HttpServer(routes(nodes, notes), gate, settings.limits(), log);
+        server = new HttpServer(routes(nodes, notes), gate(), settings.limits(), log);
         server.trust(settings.proxies());
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
         if (settings.isHttps()) {
@@ -133,7 +144,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         () ->
                                 new FrontCallPath(
                                         settings.calls(),
-                                        settings.accessKeys() != null,
+                                        settings.requiresAccessKeys(),
                                         certificates.forWarmUp()),
                         cell.calls()::submittedCalls,
                         log);
@@ -168,6 +179,15 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 (names, tenant) ->
                         CertificateRequest.send(nodes, ServerRole.FRONT_END, names, tenant),
                 log);
+    }
+
+    private Authenticator gate() {
+        if (clusterKeys != null) {
+            return new KeyAuthenticator(clusterKeys, Clock.systemUTC());
+        }
+        return settings.accessKeys() == null
+                ? new LoopbackAuthenticator()
+                : new KeyAuthenticator(settings.accessKeys(), Clock.systemUTC());
     }
 
     private AccessLog openAccessLog() {
@@ -225,7 +245,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         control.hosts(),
                         new Gateway(calls, System::nanoTime),
                         urls,
-                        settings.accessKeys() == null)
+                        !settings.requiresAccessKeys())
                 .addTo(routes);
         ofEvents.addTo(routes);
         StsRoutes.addTo(routes);
@@ -255,6 +275,19 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         return frontEnd;
     }
 
+    /** Begins to take access keys, hosts and restart orders from the leader. */
+    void followLeader(final SelfRestart restart) {
+        feed.start(restart);
+    }
+
+    /** Throws if a front end could not start with this settings file and its certificate. */
+    static void check(final Path file) {
+        final FrontEndSettings next = FrontEndSettings.load(file, warning -> {});
+        if (next.tlsCertificate() != null) {
+            new ServerCertificate(next.tlsCertificate(), next.tlsKey(), Clock.systemUTC());
+        }
+    }
+
     private void refresh() {
         while (!refresher.pause(REFRESH_PERIOD_MS)) {
             control.refresh();
@@ -276,8 +309,12 @@ public final class FrontEnd implements Monitored, AutoCloseable {
             secondClient.closeIfIdle();
             if (settings.accessKeys() != null) {
                 settings.accessKeys().refresh(log);
-                nameTenants();
             }
+            if (clusterKeys != null) {
+                settings.revokedKeys().refresh(log);
+                clusterKeys.lease().onContact(cell.calls().leaderContact());
+            }
+            nameTenants();
             certificates.refresh(log);
             if (settings.hosts().assignments() != null) {
                 settings.hosts().assignments().refresh(log);
@@ -286,12 +323,16 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     private void nameTenants() {
-        final Set<String> tenants =
-                settings.accessKeys() == null
-                        ? Set.of(LoopbackAuthenticator.TENANT)
-                        : settings.accessKeys().all().stream()
-                                .map(AccessKey::tenant)
-                                .collect(Collectors.toSet());
+        final Set<String> tenants = new HashSet<>();
+        if (!settings.requiresAccessKeys()) {
+            tenants.add(LoopbackAuthenticator.TENANT);
+        }
+        if (settings.accessKeys() != null) {
+            settings.accessKeys().all().forEach(key -> tenants.add(key.tenant()));
+        }
+        if (clusterKeys != null) {
+            tenants.addAll(clusterKeys.tenants());
+        }
         control.urls().addTenants(tenants);
         control.hosts().addTenants(tenants);
         control.tenants().add(tenants);
@@ -314,6 +355,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         if (certificates.isWaiting()) {
             return "it has no TLS certificate yet, and its log says why";
         }
+        if (clusterKeys != null && !clusterKeys.lease().isValid()) {
+            return "it has no current copy of the cluster's access keys";
+        }
         return warmUp.ready().isDone() ? null : "it is warming up";
     }
 
@@ -334,6 +378,11 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         }
         if (settings.accessKeys() != null) {
             addFault(samples, "access-keys", settings.accessKeys().isFaulty());
+        }
+        if (clusterKeys != null) {
+            addFault(samples, "revoked-keys", settings.revokedKeys().isFaulty());
+            addFault(
+                    samples, "cluster-keys", feed.lacksSecrets() || !clusterKeys.lease().isValid());
         }
         final Optional<Instant> expiry = certificates.firstExpiry();
         if (expiry.isPresent()) {
@@ -380,6 +429,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         care.close();
         refresher.close();
         certificates.close();
+        feed.close();
         warmUp.close();
         secondClient.close();
         cell.close();

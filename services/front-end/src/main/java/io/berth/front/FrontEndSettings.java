@@ -7,7 +7,9 @@ import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
+import io.berth.control.SelfRestart;
 import io.berth.front.access.AccessKeys;
+import io.berth.front.access.RevokedKeys;
 import io.berth.front.host.HostAssignments;
 import io.berth.front.host.Hosts;
 import io.berth.front.http.HttpLimits;
@@ -31,7 +33,9 @@ import java.util.stream.Stream;
  * The settings of a front end; docs/operate/front-end.md lists their keys.
  *
  * @param keyFile the key for the cluster, or null to search the clients' default locations.
- * @param accessKeys the callers' access keys, or null to serve only loopback without keys.
+ * @param accessKeys the file of the callers' access keys, or null for none.
+ * @param revokedKeys the keys that are denied here, or null unless the cluster's keys and hosts are
+ *     used.
  * @param calls the options, such as timeouts, that apply to every call.
  * @param drainNs how long open requests may take to finish after SIGTERM.
  * @param drainNoticeNs how long a proxy gets before that to notice that {@code /ready} fails.
@@ -47,6 +51,7 @@ public record FrontEndSettings(
         String ingress,
         Path keyFile,
         AccessKeys accessKeys,
+        RevokedKeys revokedKeys,
         HttpLimits limits,
         InvokeOptions calls,
         long drainNs,
@@ -64,6 +69,7 @@ public record FrontEndSettings(
         TrustedProxies proxies) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
+    public static final String ACCESS = "berth.front.access";
     public static final String ACCESS_KEYS = "berth.front.access.keys";
     public static final String DRAIN = "berth.front.drain";
     public static final String DRAIN_NOTICE = "berth.front.drain.notice";
@@ -86,6 +92,11 @@ public record FrontEndSettings(
     private enum Switch {
         OFF,
         ON
+    }
+
+    private enum AccessSource {
+        FILES,
+        CLUSTER
     }
 
     private enum AtLimit {
@@ -117,6 +128,7 @@ public record FrontEndSettings(
                         ingress(properties),
                         keyFile(properties),
                         accessKeys == null ? null : new AccessKeys(accessKeys),
+                        revokedKeys(properties),
                         new HttpLimits(
                                 properties.number(
                                         "berth.front.max.connections",
@@ -147,9 +159,10 @@ public record FrontEndSettings(
                         properties.choice(InvokeClientContext.PIPELINING, Switch.class, Switch.ON)
                                 == Switch.ON,
                         proxies(properties));
+        SelfRestart.isSupervised(properties); // makes its key known
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
-        if (accessKeys == null && !settings.address.getAddress().isLoopbackAddress()) {
+        if (!settings.requiresAccessKeys() && !settings.address.getAddress().isLoopbackAddress()) {
             throw ProcessProperties.bad(
                     HttpAddress.KEY,
                     properties.text(HttpAddress.KEY),
@@ -165,6 +178,27 @@ public record FrontEndSettings(
                     TLS_DIRECTORY, directory.toString(), "a directory of certificates");
         }
         return directory;
+    }
+
+    /** Returns whether these settings select the cluster's access keys and custom hosts. */
+    public static boolean usesClusterAccess(final ProcessProperties properties) {
+        return properties.choice(ACCESS, AccessSource.class, AccessSource.FILES)
+                == AccessSource.CLUSTER;
+    }
+
+    public boolean usesClusterAccess() {
+        return revokedKeys != null;
+    }
+
+    public boolean requiresAccessKeys() {
+        return accessKeys != null || usesClusterAccess();
+    }
+
+    private static RevokedKeys revokedKeys(final ProcessProperties properties) {
+        return usesClusterAccess(properties)
+                ? new RevokedKeys(
+                        properties.pathOrSibling("berth.front.revoked.keys", RevokedKeys.FILE_NAME))
+                : null;
     }
 
     private static TrustedProxies proxies(final ProcessProperties properties) {
@@ -184,7 +218,7 @@ public record FrontEndSettings(
         return new Hosts(
                 names(properties, DOMAIN),
                 names(properties, API_HOSTS),
-                file == null ? null : new HostAssignments(file));
+                file == null && !usesClusterAccess(properties) ? null : new HostAssignments(file));
     }
 
     private static List<String> names(final ProcessProperties properties, final String key) {

@@ -5,7 +5,9 @@ import io.berth.node.NodeExtension;
 import io.berth.node.control.ControlServer;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.registry.access.AccessRoutes;
 import io.berth.registry.node.OwnNode;
+import io.berth.registry.restart.WorkerRestartRoute;
 import io.berth.registry.tls.CertificateRoute;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,8 @@ public final class Registry implements NodeExtension {
     @Override
     public void serve(final GroupContext context, final ControlServer control) {
         node.onStart(context);
+        new AccessRoutes(node).addTo(control);
+        control.route(WorkerRestartRoute.PATH, new WorkerRestartRoute(node));
     }
 
     @Override

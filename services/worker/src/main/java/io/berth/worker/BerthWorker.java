@@ -7,6 +7,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
 import io.berth.control.AnyNode;
 import io.berth.control.CodeHint;
+import io.berth.control.SelfRestart;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.events.EventClient;
 import io.berth.events.UsageClient;
@@ -72,7 +73,18 @@ public final class BerthWorker {
     private volatile int exitCode = UNEXPECTED;
     private volatile boolean ended;
 
-    private BerthWorker() {}
+    private final SelfRestart restart;
+
+    private BerthWorker(final Path settings, final ProcessLog log) {
+        restart =
+                new SelfRestart(
+                        settings,
+                        WorkerContext::load,
+                        () -> {
+                            log.accept("exits for a rolling restart");
+                            System.exit(0);
+                        });
+    }
 
     public static void main(final String[] args) {
         if (args.length != 1) {
@@ -85,7 +97,8 @@ public final class BerthWorker {
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         final int code;
         try {
-            code = new BerthWorker().run(WorkerContext.load(Path.of(args[0]), log));
+            final Path settings = Path.of(args[0]);
+            code = new BerthWorker(settings, log).run(WorkerContext.load(settings, log));
         } catch (final WorkerStartException problem) {
             log.accept(problem.getMessage());
             System.exit(problem.exitCode());
@@ -192,7 +205,7 @@ public final class BerthWorker {
         return logs;
     }
 
-    private static WorkerControl control(
+    private WorkerControl control(
             final WorkerContext context,
             final WorkerAgent agent,
             final FunctionLogs logs,
@@ -206,6 +219,7 @@ public final class BerthWorker {
         routes.put(LogNote.PATH, new NotesRoute(logs));
         routes.put(CodeHint.PATH, new Prefetcher(processes, context.processes()));
         routes.put(ActivityQuery.PATH, metering::answer);
+        routes.put(SelfRestart.PATH, restart::answer);
         final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
         agent.protocol().admitBy(attempts);
         routes.put(AttemptQuery.PATH, attempts::answer);

@@ -5,6 +5,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
+import io.berth.control.SelfRestart;
 import io.berth.metrics.HttpAddress;
 import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverDirectory;
@@ -144,6 +145,7 @@ public record WorkerContext(
                         // A waiting worker serves nothing, which would prolong an outage.
                         WarmUpSettings.read(properties, Duration.ZERO),
                         TlsSettings.read(properties));
+        SelfRestart.isSupervised(properties); // makes its key known
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
         try {

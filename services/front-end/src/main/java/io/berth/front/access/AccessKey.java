@@ -1,8 +1,13 @@
 package io.berth.front.access;
 
+import io.berth.control.front.SharedKey;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The credentials with which a client signs Lambda API requests, and their tenant.
@@ -21,12 +26,50 @@ public record AccessKey(
         return expires != null && !now.isBefore(expires);
     }
 
-    AccessKey restricted(final boolean invokeOnly, final Instant until) {
+    /** Converts a key of the cluster. */
+    public static AccessKey of(final SharedKey key) {
+        return new AccessKey(
+                key.id(),
+                key.tenant(),
+                key.secret(),
+                key.invokeOnly(),
+                key.expires().isEmpty() ? null : Instant.parse(key.expires()));
+    }
+
+    /** Returns this key as the cluster gets it now. */
+    public SharedKey shared(final boolean isImported) {
+        return new SharedKey(
+                id,
+                tenant,
+                secret,
+                isInvokeOnly,
+                Objects.toString(expires, ""),
+                System.currentTimeMillis(),
+                isImported);
+    }
+
+    /**
+     * Returns the tenant's key whose console links last longest, since a link expires with its key.
+     */
+    public static Optional<AccessKey> forConsole(final List<AccessKey> keys, final String tenant) {
+        return keys.stream()
+                .filter(
+                        key ->
+                                key.tenant.equals(tenant)
+                                        && !key.isInvokeOnly
+                                        && !key.isExpired(Instant.now()))
+                .min(
+                        Comparator.comparing(
+                                AccessKey::expires,
+                                Comparator.nullsFirst(Comparator.reverseOrder())));
+    }
+
+    public AccessKey restricted(final boolean invokeOnly, final Instant until) {
         return new AccessKey(id, tenant, secret, invokeOnly, until);
     }
 
     /** Generates a key whose ID and secret have the same lengths as AWS's. */
-    static AccessKey random(final String tenant) {
+    public static AccessKey random(final String tenant) {
         final byte[] bytes = new byte[28];
         new SecureRandom().nextBytes(bytes);
         return new AccessKey(

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +26,21 @@ public final class KeyAuthenticator implements Authenticator {
             Pattern.compile("Bearer (([\\w-]+)\\.(\\d{1,12})\\.\\w+)");
 
     private final Function<String, AccessKey> keys;
+    private final Predicate<String> isInDoubt;
     private final Clock clock;
+
+    /** The commands that error messages recommend. */
+    private final String keyCommand;
+
+    private final String linkCommand;
+
+    public KeyAuthenticator(final ClusterKeys keys, final Clock clock) {
+        this.keys = keys::find;
+        this.clock = clock;
+        isInDoubt = keys::isInDoubt;
+        keyCommand = "'berth access-keys create'";
+        linkCommand = "'berth access-keys link'";
+    }
 
     public KeyAuthenticator(final AccessKeys keys, final Clock clock) {
         this(keys::find, clock);
@@ -34,6 +49,9 @@ public final class KeyAuthenticator implements Authenticator {
     KeyAuthenticator(final Function<String, AccessKey> keys, final Clock clock) {
         this.keys = keys;
         this.clock = clock;
+        isInDoubt = id -> false;
+        keyCommand = "'berth front-end add-key'";
+        linkCommand = "'berth front-end link'";
     }
 
     @Override
@@ -87,7 +105,7 @@ public final class KeyAuthenticator implements Authenticator {
         if (!Hashes.areEqual(key.ticket(until), ticket.group(1))
                 || clock.instant().isAfter(until)) {
             throw LambdaError.denied(
-                    "This link is wrong or has expired; 'berth front-end link' creates a new one.");
+                    "This link is wrong or has expired; " + linkCommand + " creates a new one.");
         }
         if (!request.route().isForPage()) {
             throw LambdaError.denied("A web console link does not allow this operation.");
@@ -95,14 +113,15 @@ public final class KeyAuthenticator implements Authenticator {
         return new Caller(key.tenant(), Arn.DEFAULT_REGION, key.id());
     }
 
-    private static Signature signatureOf(final Request request) {
+    private Signature signatureOf(final Request request) {
         final String header = request.header("Authorization");
         if (header == null) {
             throw new LambdaError(
                     403,
                     "MissingAuthenticationTokenException",
-                    "Sign the request with an access key. For the web console, run 'berth"
-                            + " front-end link'.");
+                    "Sign the request with an access key. For the web console, run "
+                            + linkCommand
+                            + ".");
         }
         final Signature signature = Signature.parse(header);
         if (signature == null) {
@@ -116,12 +135,15 @@ public final class KeyAuthenticator implements Authenticator {
     /** Returns the key with this ID; throws unless it exists and may be used for this request. */
     private AccessKey keyOf(final Request request, final String id) {
         final AccessKey key = keys.apply(id);
+        if (key == null && isInDoubt.test(id)) {
+            throw LambdaError.service(
+                    "This front end cannot get the access keys from the cluster now; its log says why.");
+        }
         if (key == null) {
             throw new LambdaError(
                     403,
                     "UnrecognizedClientException",
-                    "This front end does not know the access key; 'berth front-end add-key'"
-                            + " creates one.");
+                    "This front end does not know the access key; " + keyCommand + " creates one.");
         }
         if (key.expires() != null && key.isExpired(clock.instant())) {
             throw new LambdaError(
@@ -129,7 +151,9 @@ public final class KeyAuthenticator implements Authenticator {
                     "ExpiredTokenException",
                     "The access key expired at "
                             + key.expires()
-                            + "; 'berth front-end add-key' creates a new one.");
+                            + "; "
+                            + keyCommand
+                            + " creates a new one.");
         }
         if (key.isInvokeOnly() && !request.route().isForInvokeOnlyKeys()) {
             throw LambdaError.denied("This access key can only invoke functions.");

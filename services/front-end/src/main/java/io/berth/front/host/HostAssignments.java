@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The operator's file that assigns custom hosts to tenants, with lines such as {@code
- * shop.example.com = shop} or {@code *.shop.example.com = shop}. Thread-safe.
+ * Assigns custom hosts to tenants, from the cluster and from the operator's file with lines such as
+ * {@code shop.example.com = shop} or {@code *.shop.example.com = shop}. Thread-safe.
  */
 public final class HostAssignments {
     static final String WILDCARD = "*.";
@@ -24,16 +24,34 @@ public final class HostAssignments {
     private static final int MAX_BYTES = 1 << 20;
 
     private final Path file;
+    private Map<String, String> ofFile;
+    private Map<String, String> ofCluster = Map.of();
     private volatile Map<String, String> tenants;
     private volatile String problem;
 
-    /** Loads the file. Throws {@link ConfigurationException} if it is unreadable or invalid. */
+    /**
+     * Loads the file, unless it is null. Throws {@link ConfigurationException} if it is unreadable
+     * or invalid.
+     */
     public HostAssignments(final Path file) {
         this.file = file;
-        tenants = read();
+        ofFile = read();
+        tenants = ofFile;
     }
 
-    /** Maps each host or wildcard to its tenant. The map is replaced when the file changes. */
+    /** Sets the cluster's assignments, which override the file's lines for the same hosts. */
+    public synchronized void fromCluster(final Map<String, String> hosts) {
+        ofCluster = hosts;
+        merge();
+    }
+
+    private void merge() {
+        final Map<String, String> all = new HashMap<>(ofFile);
+        all.putAll(ofCluster);
+        tenants = all;
+    }
+
+    /** Maps each host or wildcard to its tenant. The map is replaced at each change. */
     Map<String, String> tenants() {
         return tenants;
     }
@@ -47,8 +65,9 @@ public final class HostAssignments {
     public synchronized void refresh(final Consumer<String> log) {
         try {
             final Map<String, String> read = read();
-            if (!read.equals(tenants) || problem != null) {
-                tenants = read;
+            if (!read.equals(ofFile) || problem != null) {
+                ofFile = read;
+                merge();
                 log.accept("custom hosts in " + file + ": " + read.size());
             }
             problem = null;
@@ -61,7 +80,7 @@ public final class HostAssignments {
     }
 
     private Map<String, String> read() {
-        final List<String> lines = lines();
+        final List<String> lines = file == null ? List.of() : lines();
         final Map<String, String> read = new HashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             // A colon would end the key of a setting.
@@ -78,12 +97,18 @@ public final class HostAssignments {
         return Map.copyOf(read);
     }
 
+    /**
+     * Returns a host or wildcard as it is stored. Throws IllegalArgumentException if it is invalid.
+     */
+    public static String normalized(final String written) {
+        return written.startsWith(WILDCARD)
+                ? WILDCARD + HostNames.custom(written.substring(WILDCARD.length()))
+                : HostNames.custom(written);
+    }
+
     private static void add(
             final Map<String, String> read, final String written, final String tenant) {
-        final String host =
-                written.startsWith(WILDCARD)
-                        ? WILDCARD + HostNames.custom(written.substring(WILDCARD.length()))
-                        : HostNames.custom(written);
+        final String host = normalized(written);
         if (!NameText.isPossible(tenant) || tenant.contains("=")) {
             throw new IllegalArgumentException("a line must be HOST = TENANT, without a port");
         }

@@ -1,5 +1,6 @@
 package io.berth.front.host;
 
+import io.berth.control.front.SharedAccess;
 import io.berth.front.http.Request;
 import io.berth.routes.HostNames;
 import io.berth.routes.Site;
@@ -58,7 +59,7 @@ public final class Hosts {
         this.assignments = assignments;
     }
 
-    /** Returns the file of custom hosts, or null if there is none. */
+    /** Returns the custom hosts, or null if there can be none. */
     public HostAssignments assignments() {
         return assignments;
     }
@@ -135,7 +136,10 @@ public final class Hosts {
         final String tenant = name.length() > LONGEST_HEADER ? null : assigneeOf(name);
         final boolean isApi =
                 tenant == null && (apiHosts.isEmpty() || DIRECT.matcher(name).matches());
-        return isApi ? null : new TenantHost(tenant, null, name);
+        return isApi
+                ? null
+                : new TenantHost(
+                        SharedAccess.OTHER_TENANT.equals(tenant) ? null : tenant, null, name);
     }
 
     /**

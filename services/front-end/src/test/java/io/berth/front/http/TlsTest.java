@@ -307,6 +307,7 @@ class TlsTest {
                 "0=127.0.0.1:" + nodePort,
                 null,
                 new AccessKeys(keys),
+                null,
                 Served.ROOMY,
                 InvokeOptions.defaults(),
                 0,

@@ -1,0 +1,12 @@
+package io.berth.control.front;
+
+/**
+ * The response to a {@link FrontEndPoll}.
+ *
+ * @param position the log position at which the node has read its state.
+ * @param tag identifies the keys and hosts. If it equals the poll's, {@code access} is left empty.
+ * @param problem why some secrets are missing, or empty.
+ * @param order the number of an operator's latest restart order, or 0.
+ */
+public record FrontEndUpdate(
+        long position, String tag, SharedAccess access, String problem, long order) {}

@@ -1,0 +1,2 @@
+/** The commands for the cluster's access keys and custom hosts. */
+package io.berth.ops.access;

@@ -1,0 +1,2 @@
+/** Passes an operator's restart requests to workers, which only nodes can reach. */
+package io.berth.registry.restart;
