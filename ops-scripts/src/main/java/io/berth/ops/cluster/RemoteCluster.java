@@ -263,4 +263,8 @@ public final class RemoteCluster implements ClusterNodes {
     ClusterOverview overview(final int node) throws IOException {
         return nodes.get(node).client().overview();
     }
+
+    RemoteNode node(final int id) {
+        return nodes.get(id);
+    }
 }

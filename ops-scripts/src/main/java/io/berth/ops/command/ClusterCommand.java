@@ -13,6 +13,7 @@ import io.berth.ops.cluster.EventRestore;
 import io.berth.ops.cluster.LogPurge;
 import io.berth.ops.cluster.NodeHost;
 import io.berth.ops.cluster.RollingRestart;
+import io.berth.ops.cluster.ServiceRestart;
 import io.berth.ops.cluster.SkipEntryTool;
 import io.berth.ops.cluster.SnapshotTool;
 import io.berth.ops.cluster.StatusTool;
@@ -21,10 +22,12 @@ import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalEventStore;
 import io.berth.ops.local.LocalProcess;
+import io.berth.text.PlainText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -112,10 +115,11 @@ public final class ClusterCommand {
     @Command(
             name = "rolling-restart",
             description = {
-                "Restarts the nodes one at a time while the cluster keeps serving calls.",
+                "Restarts the nodes, event store members, workers and front ends, one at a time.",
                 "Followers go first and the leader last. Each node must catch up and have the same digests as the others "
                         + "before the next one is stopped. The command does not start while a node is missing, and aborts if a node "
-                        + "does not return in time."
+                        + "does not return in time.",
+                "Each worker is drained first. A process that cannot be restarted safely keeps running, and is named in a warning."
             })
     static final class RollingRestartCommand extends NodesCommand implements ChangesCluster {
         @Option(
@@ -123,7 +127,7 @@ public final class ClusterCommand {
                 paramLabel = "DURATION",
                 defaultValue = "20s",
                 description =
-                        "How long a node may take to stop. A local node is then killed; for a remote node the command aborts "
+                        "How long a process may take to stop. A local one is then killed; for a remote one the command aborts "
                                 + "(default: ${DEFAULT-VALUE}).")
         private Duration stop;
 
@@ -132,7 +136,7 @@ public final class ClusterCommand {
                 paramLabel = "DURATION",
                 defaultValue = "2m",
                 description =
-                        "How long a restarted node may take to catch up (default: ${DEFAULT-VALUE}).")
+                        "How long a restarted process may take to catch up (default: ${DEFAULT-VALUE}).")
         private Duration catchUp;
 
         @Option(
@@ -143,16 +147,42 @@ public final class ClusterCommand {
                         "How long to wait for equal digests after a node has caught up (default: ${DEFAULT-VALUE}).")
         private Duration digests;
 
+        @Option(
+                names = "--drain-timeout",
+                paramLabel = "DURATION",
+                defaultValue = "5m",
+                description =
+                        "How long a worker's calls may take to finish; it is then left out (default: ${DEFAULT-VALUE}).")
+        private Duration drain;
+
+        @Option(
+                names = "--nodes-only",
+                description = "Restart only the nodes, which keeps all sandboxes warm.")
+        private boolean nodesOnly;
+
         @Override
         Map<String, ?> handle(final ClusterNodes cluster) {
+            final long startNs = System.nanoTime();
+            final RollingRestart.Limits limits = new RollingRestart.Limits(stop, catchUp, digests);
             final Map<String, Object> report =
-                    new RollingRestart(
-                                    cluster,
-                                    new RollingRestart.Limits(stop, catchUp, digests),
-                                    out::println)
-                            .run();
+                    new RollingRestart(cluster, limits, out::println).run();
             out.printf(
                     "restarted %d nodes in %s ms%n", cluster.ids().size(), report.get("totalMs"));
+            if (!nodesOnly) {
+                final ServiceRestart services =
+                        new ServiceRestart(
+                                cluster,
+                                limits,
+                                drain,
+                                line -> out.println(PlainText.printable(line)));
+                try {
+                    report.putAll(services.run());
+                } finally {
+                    services.leftOut()
+                            .forEach((name, why) -> output.warn("left out " + name + ": " + why));
+                }
+                report.put("totalMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
+            }
             return report;
         }
     }

@@ -176,7 +176,7 @@ class ClusterByAddressTest {
             Fleet.await(LIMIT, "node 0 to be watched", () -> systemd.watches(hosts.node(0)));
             awaitStatus("leads");
 
-            final String out = ask("cluster rolling-restart").out();
+            final String out = ask("cluster rolling-restart --nodes-only").out();
 
             assertTrue(
                     out.contains("node-1 restarts within its process")
