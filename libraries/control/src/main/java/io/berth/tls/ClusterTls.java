@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -164,6 +165,11 @@ public final class ClusterTls {
         if (isOn() && this != ofProcess) {
             addresses.forEach(address -> LEARNED.put(address, this));
         }
+    }
+
+    /** Returns the file of the CA's certificate, if it is known. */
+    public Optional<Path> authorityFile() {
+        return Optional.ofNullable(settings.authority());
     }
 
     public boolean isOn() {

@@ -1,6 +1,7 @@
 package io.berth.ops.access;
 
 import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
 import io.berth.control.front.SharedAccess;
 import io.berth.control.front.SharedKey;
 import io.berth.errors.Failure;
@@ -15,6 +16,8 @@ import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.output.TextTable;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.registry.access.AccessCatalog;
+import io.berth.registry.access.FrontEndState;
+import io.berth.tls.ClusterTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -102,14 +106,26 @@ public final class AccessKeysCommand {
                             .shared(false);
             final long revision = add(List.of(key));
             report.putAll(describe(key));
-            final String url = confirmFor(tenant, revision).orElse(null);
+            final Optional<FrontEndState> frontEnd = confirmFor(tenant, revision);
+            final String url = frontEnd.map(FrontEndState::url).orElse(null);
             export("AWS_ENDPOINT_URL", "endpoint", url);
             export("AWS_ACCESS_KEY_ID", "id", key.id());
             export("AWS_SECRET_ACCESS_KEY", "secret", key.secret());
+            export(
+                    "AWS_CA_BUNDLE",
+                    "caBundle",
+                    frontEnd.filter(one -> one.last().certified())
+                            .flatMap(one -> authorityFile())
+                            .map(file -> file.toAbsolutePath().toString())
+                            .orElse(null));
             if (url == null) {
                 output.warn(
                         "no front end has reported its URL: set AWS_ENDPOINT_URL yourself, or clients will call AWS");
             }
+        }
+
+        private Optional<Path> authorityFile() {
+            return ClusterTls.of(IngressEndpoints.addresses(cluster.ingress())).authorityFile();
         }
 
         private void export(final String variable, final String field, final String value) {
@@ -205,6 +221,7 @@ public final class AccessKeysCommand {
                                                             + " has no access key that allows the web console: create one with 'berth access-keys create'"));
             final String link =
                     confirmFor(tenant, stored.revision())
+                                    .map(FrontEndState::url)
                                     .orElseThrow(
                                             () ->
                                                     new Failure(

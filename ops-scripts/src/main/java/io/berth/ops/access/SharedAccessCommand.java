@@ -121,8 +121,8 @@ abstract class SharedAccessCommand extends ReportingCommand {
         return all;
     }
 
-    /** Like {@link #confirm}, and returns the URL of the best front end for the tenant. */
-    final Optional<String> confirmFor(final String tenant, final long revision) {
+    /** Like {@link #confirm}, and returns the best front end for the tenant. */
+    final Optional<FrontEndState> confirmFor(final String tenant, final long revision) {
         final List<FrontEndState> all = confirm(revision);
         if (all.stream().noneMatch(one -> one.owns(tenant))) {
             output.warn(
@@ -135,7 +135,6 @@ abstract class SharedAccessCommand extends ReportingCommand {
                 .min(
                         Comparator.comparing((FrontEndState one) -> !one.owns(tenant))
                                 .thenComparing(one -> !one.connected())
-                                .thenComparing(one -> one.revision() < revision))
-                .map(FrontEndState::url);
+                                .thenComparing(one -> one.revision() < revision));
     }
 }

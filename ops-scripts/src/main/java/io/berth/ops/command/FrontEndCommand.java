@@ -205,6 +205,11 @@ public final class FrontEndCommand {
             out.printf(
                     "export AWS_ENDPOINT_URL=%s%nexport AWS_ACCESS_KEY_ID=%s%nexport AWS_SECRET_ACCESS_KEY=%s%n",
                     SetUpCommand.quoted(settings.url()), key.id(), key.secret());
+            if (settings.tls().issued() != null) {
+                out.println(
+                        "export AWS_CA_BUNDLE="
+                                + SetUpCommand.quoted(settings.tls().internal().authority()));
+            }
             output.err()
                     .println(
                             "added to "

@@ -283,6 +283,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     /** Throws if a front end could not start with this settings file and its certificate. */
     static void check(final Path file) {
         final FrontEndSettings next = FrontEndSettings.load(file, warning -> {});
+        next.tls().internal().checked();
         if (next.tlsCertificate() != null) {
             new ServerCertificate(next.tlsCertificate(), next.tlsKey(), Clock.systemUTC());
         }

@@ -123,6 +123,7 @@ final class LeaderFeed implements AutoCloseable {
                 ask(
                         new FrontEndPoll(
                                 settings.url(),
+                                settings.tls().issued() != null,
                                 isReady.getAsBoolean(),
                                 keys != null,
                                 contact.cellEpoch(),
@@ -190,7 +191,7 @@ final class LeaderFeed implements AutoCloseable {
     private FrontEndUpdate ask(final ControlChannel node, final byte[] body) throws IOException {
         try (InputStream in = node.open(FrontEndPoll.PATH, body, LIMIT_MS)) {
             if (keys != null && !node.isPrivate()) {
-                throw new IOException("its response came without TLS");
+                throw new IOException("this needs berth.tls=required on the front end");
             }
             return ControlJson.read(in.readNBytes(ControlJson.MAX_BYTES), FrontEndUpdate.class);
         } catch (final ControlException ex) {

@@ -79,7 +79,7 @@ public final class BerthWorker {
         restart =
                 new SelfRestart(
                         settings,
-                        WorkerContext::load,
+                        file -> WorkerContext.load(file).tls().checked(),
                         () -> {
                             log.accept("exits for a rolling restart");
                             System.exit(0);

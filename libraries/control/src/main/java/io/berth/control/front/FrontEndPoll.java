@@ -5,6 +5,7 @@ import io.berth.control.SelfRestart;
 /**
  * A front end's report to the leader, which responds once it has news, or after {@link #WAIT_MS}.
  *
+ * @param certified whether the cluster issues its TLS certificate.
  * @param usesAccess whether the front end uses the cluster's access keys and hosts.
  * @param epoch the cluster epoch that the node must have, if the front end uses them.
  * @param position the log position that the node must have applied.
@@ -14,6 +15,7 @@ import io.berth.control.SelfRestart;
  */
 public record FrontEndPoll(
         String url,
+        boolean certified,
         boolean ready,
         boolean usesAccess,
         long epoch,

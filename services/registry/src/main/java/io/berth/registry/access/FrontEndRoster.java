@@ -21,7 +21,8 @@ final class FrontEndRoster {
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(2L * FrontEndPoll.WAIT_MS);
     private static final int MAX_PER_KEY = 64;
     private static final FrontEndPoll NO_POLL =
-            new FrontEndPoll("", false, false, 0, 0, "", "", 0, new SelfRestart.Outlook(0, ""));
+            new FrontEndPoll(
+                    "", false, false, false, 0, 0, "", "", 0, new SelfRestart.Outlook(0, ""));
 
     private final LongSupplier clock;
     private final List<Seat> seats = new ArrayList<>();
