@@ -1,0 +1,78 @@
+package io.berth.registry.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.berth.control.SelfRestart;
+import io.berth.control.front.FrontEndPoll;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class FrontEndRosterTest {
+    private static final Grant FIRST = owner("front-end-a");
+    private static final AccessList KEYS =
+            AccessList.OPEN.add(FIRST).add(owner("front-end-b")).add(owner("shop"));
+
+    private long nowNs;
+    private final FrontEndRoster roster = new FrontEndRoster(() -> nowNs);
+
+    @Test
+    void shouldExpectEveryFrontEndUntilItsKeyIsRevoked() throws IOException {
+        roster.confirm(poll("10.0.0.1", 9000, 1), 7, "");
+
+        assertEquals(
+                List.of("front-end-a at http://10.0.0.1:9000 true 7", "front-end-b false -1"),
+                list(KEYS));
+        assertEquals(
+                List.of(),
+                list(KEYS.withdraw("front-end-a", false).withdraw("front-end-b", false)));
+    }
+
+    @Test
+    void shouldReplaceASilentFrontEndOnlyByANewRunOnItsHost() throws IOException {
+        roster.confirm(poll("10.0.0.1", 9000, 1), 7, "");
+        poll("10.0.0.2", 9000, 2);
+        nowNs += TimeUnit.MINUTES.toNanos(1);
+        poll("10.0.0.1", 9001, 3);
+
+        assertEquals(
+                List.of(
+                        "front-end-a at http://10.0.0.1:9001 true -1",
+                        "front-end-a at http://10.0.0.2:9000 false -1",
+                        "front-end-b false -1"),
+                list(KEYS));
+    }
+
+    private FrontEndRoster.Seat poll(final String host, final int port, final long run)
+            throws IOException {
+        return roster.onPoll(
+                FIRST,
+                host,
+                new FrontEndPoll(
+                        "http://0.0.0.0:" + port,
+                        false,
+                        true,
+                        true,
+                        1,
+                        0,
+                        "",
+                        "",
+                        0,
+                        new SelfRestart.Outlook(run, "")));
+    }
+
+    private List<String> list(final AccessList keys) {
+        return roster.list(keys).stream()
+                .map(one -> one + " " + one.connected() + " " + one.revision())
+                .toList();
+    }
+
+    private static Grant owner(final String name) {
+        return Grant.of(name, Identity.generate().publicKey(), KeyRole.OWNER, "shop");
+    }
+}
