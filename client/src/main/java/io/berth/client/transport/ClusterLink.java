@@ -1,13 +1,11 @@
 package io.berth.client.transport;
 
-import io.aeron.ChannelUri;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.AeronCluster.AsyncConnect.State;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
-import io.berth.config.IngressEndpoints;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
@@ -55,7 +53,7 @@ public final class ClusterLink implements BalancerSession {
     private final boolean isDriverOfThisThread;
     private boolean isPolled;
 
-    private String endpoints;
+    private final IngressChoice nodes;
     private AeronCluster.AsyncConnect connecting;
     private long connectingSinceNs;
     private boolean isRequestSent;
@@ -83,7 +81,7 @@ public final class ClusterLink implements BalancerSession {
     /** Creates an unconnected link and concludes the context. */
     public ClusterLink(final ClusterLinkContext context, final ClusterLinkHandler handler) {
         this.ctx = context.conclude();
-        this.endpoints = ctx.ingressEndpoints();
+        this.nodes = new IngressChoice(ctx.ingressEndpoints());
         this.handler = handler;
         this.pace =
                 new LoginPace(
@@ -312,11 +310,7 @@ public final class ClusterLink implements BalancerSession {
         final Publication ingress = connected.ingressPublication();
         if (ingress.isClosed()) {
             // Aeron closed it, because the list had another node's address under this id.
-            endpoints =
-                    IngressEndpoints.identified(
-                            endpoints,
-                            ChannelUri.parse(ingress.channel()).get("endpoint"),
-                            connected.leaderMemberId());
+            nodes.onWrongId(connected);
             CloseHelper.quietClose(connected);
             startConnect();
             return 1;
@@ -326,6 +320,7 @@ public final class ClusterLink implements BalancerSession {
             disconnect();
         }
         cluster = connected;
+        nodes.onConnected(connected);
         // This timeout now applies only to reaching a new leader. With hundreds of sessions some
         // are slow, so allow more time rather than lose the session.
         cluster.context().messageTimeoutNs(NEW_LEADER_NS);
@@ -353,7 +348,7 @@ public final class ClusterLink implements BalancerSession {
                                     // Aeron blocks for a new leader's publication, and a driver
                                     // without its own thread must keep running meanwhile.
                                     .agentInvoker(ctx.aeron().context().driverAgentInvoker())
-                                    .ingressEndpoints(endpointsOfThisAttempt())
+                                    .ingressEndpoints(nodes.ofAttempt(pace.unanswered()))
                                     .ingressChannel("aeron:udp?term-length=" + TERM_LENGTH)
                                     .egressChannel(
                                             "aeron:udp?endpoint="
@@ -372,14 +367,6 @@ public final class ClusterLink implements BalancerSession {
         } catch (final RuntimeException ex) {
             failed(ex);
         }
-    }
-
-    /**
-     * Varies the nodes of each attempt. Aeron always picks the same reachable node and waits only
-     * for it, and a node that is partitioned from the others is reachable but never responds.
-     */
-    private String endpointsOfThisAttempt() {
-        return IngressEndpoints.ofTurn(endpoints, pace.unanswered());
     }
 
     private void failed(final RuntimeException ex) {
@@ -437,6 +424,7 @@ public final class ClusterLink implements BalancerSession {
                 final String ingressEndpoints) {
             hasSaidVersion = false;
             owesResumption = resumption != null;
+            nodes.onNewLeader(ingressEndpoints);
             handler.onNewLeader(nowNs, leadershipTermId);
         }
     }

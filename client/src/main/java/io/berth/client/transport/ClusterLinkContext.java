@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
 import io.berth.config.IngressEndpoints;
+import io.berth.config.KnownNodes;
 import org.agrona.ErrorHandler;
 
 /** Configuration of a {@link ClusterLink}. */
@@ -23,7 +24,9 @@ public final class ClusterLinkContext {
         }
         ingressEndpoints = IngressEndpoints.parse(ingressEndpoints);
         if (egressAddress == null) {
-            egressAddress = IngressEndpoints.localAddressTowards(ingressEndpoints);
+            egressAddress =
+                    IngressEndpoints.localAddressTowards(
+                            ingressEndpoints + ',' + KnownNodes.of(ingressEndpoints).current());
         }
         return this;
     }

@@ -1,6 +1,7 @@
 package io.berth.control;
 
 import io.berth.config.IngressEndpoints;
+import io.berth.config.KnownNodes;
 import io.berth.tls.ClusterTls;
 import io.berth.wire.Identity;
 import java.io.IOException;
@@ -21,6 +22,8 @@ public final class AnyNode {
     private final Supplier<Identity> key;
     private final ClusterTls tls;
     private final Map<String, ControlChannel> nodes = new LinkedHashMap<>();
+    private final KnownNodes announced;
+    private List<String> followed;
 
     /** Sends a request to one node and reads the response, which must not be null. */
     public interface Request<T> {
@@ -42,7 +45,8 @@ public final class AnyNode {
     private AnyNode(final String ingress, final Supplier<Identity> key, final ClusterTls tls) {
         this.key = key;
         this.tls = tls;
-        learn(ingress);
+        announced = KnownNodes.of(ingress);
+        follow();
     }
 
     /** Returns a client of other servers of the same cluster, with the same key and CA. */
@@ -52,18 +56,34 @@ public final class AnyNode {
 
     /** Adds the nodes of an ingress list that are not known yet, and returns all in that list. */
     public synchronized List<ControlChannel> learn(final String ingress) {
-        final List<String> addresses = IngressEndpoints.addresses(ingress);
-        tls.extendTo(addresses);
-        return addresses.stream()
-                .map(
-                        address ->
-                                nodes.computeIfAbsent(
-                                        address, at -> new ControlChannel(at, key, tls)))
-                .toList();
+        follow();
+        return IngressEndpoints.addresses(ingress).stream().map(this::channelTo).toList();
+    }
+
+    /** Returns the addresses that the nodes have announced. */
+    public KnownNodes announced() {
+        return announced;
+    }
+
+    private ControlChannel channelTo(final String address) {
+        tls.extendTo(List.of(address));
+        return nodes.computeIfAbsent(
+                address, at -> new ControlChannel(() -> at, key, tls, announced::learn));
+    }
+
+    /** Exchanges replaced hosts for their successors. */
+    private void follow() {
+        final List<String> addresses = announced.addresses();
+        if (addresses != followed) {
+            followed = addresses;
+            nodes.keySet().retainAll(addresses);
+            addresses.forEach(this::channelTo);
+        }
     }
 
     /** Returns the known nodes in the order in which they are tried. */
     public synchronized List<ControlChannel> known() {
+        follow();
         return List.copyOf(nodes.values());
     }
 
@@ -116,10 +136,14 @@ public final class AnyNode {
 
     /** Moves a node to the end of the order. */
     public synchronized void tryLast(final ControlChannel node) {
-        nodes.put(node.address(), nodes.remove(node.address()));
+        final ControlChannel known = nodes.remove(node.address());
+        if (known != null) {
+            nodes.put(node.address(), known);
+        }
     }
 
     private synchronized ControlChannel next(final Map<String, IOException> failures) {
+        follow();
         return nodes.values().stream()
                 .filter(node -> !failures.containsKey(node.address()))
                 .findFirst()

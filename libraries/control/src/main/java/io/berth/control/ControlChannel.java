@@ -19,11 +19,13 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** An HTTP client of one control service, with timeouts and without a proxy. Thread-safe. */
@@ -38,7 +40,8 @@ public final class ControlChannel {
     /** A body up to this size fits into a socket's buffer, so writing it cannot block. */
     private static final int SMALL_BODY_BYTES = 16 << 10;
 
-    private final String address;
+    private final Supplier<String> address;
+    private final Consumer<String> members;
     private final Supplier<Identity> key;
     private final ClusterTls tls;
 
@@ -60,11 +63,22 @@ public final class ControlChannel {
      * @param key supplies the key that signs the requests, or null if there is none.
      */
     public ControlChannel(final String address, final Supplier<Identity> key) {
-        this(address, key, ClusterTls.of(List.of(address)));
+        this(() -> address, key);
     }
 
-    ControlChannel(final String address, final Supplier<Identity> key, final ClusterTls tls) {
+    /** Creates a channel to a service that may move to another host. */
+    public ControlChannel(final Supplier<String> address, final Supplier<Identity> key) {
+        this(address, key, ClusterTls.of(List.of(address.get())), list -> {});
+    }
+
+    /** {@code members} receives the addresses that responses announce. */
+    ControlChannel(
+            final Supplier<String> address,
+            final Supplier<Identity> key,
+            final ClusterTls tls,
+            final Consumer<String> members) {
         this.address = address;
+        this.members = members;
         this.key = key;
         this.tls = tls;
     }
@@ -75,7 +89,8 @@ public final class ControlChannel {
      * javax.net.ssl.SSLException}.
      */
     public static ControlChannel pinned(final String address, final byte[] fingerprint) {
-        return new ControlChannel(address, () -> null, ClusterTls.pinned(fingerprint));
+        return new ControlChannel(
+                () -> address, () -> null, ClusterTls.pinned(fingerprint), list -> {});
     }
 
     /**
@@ -83,7 +98,7 @@ public final class ControlChannel {
      * host.
      */
     public boolean isPrivate() {
-        return tls.isPrivate(address);
+        return tls.isPrivate(address());
     }
 
     /** Builds a path with a query string from alternating parameter names and values. */
@@ -101,7 +116,7 @@ public final class ControlChannel {
     }
 
     public String address() {
-        return address;
+        return address.get();
     }
 
     /** Like {@link #open}, but parses the response as {@link Fields}. */
@@ -150,8 +165,9 @@ public final class ControlChannel {
         keep(challengeOf(answer));
         if (answer.getResponseCode() == TlsServer.UPGRADE_REQUIRED) {
             answer.disconnect();
-            throw TlsMismatch.of(ClusterTls.adviceFor(address));
+            throw TlsMismatch.of(ClusterTls.adviceFor(address()));
         }
+        Optional.ofNullable(answer.getHeaderField(RouteTable.MEMBERS)).ifPresent(members);
         if (answer.getResponseCode() != HttpURLConnection.HTTP_OK) {
             throw new ControlException(answer.getResponseCode(), reason(answer));
         }
@@ -223,7 +239,7 @@ public final class ControlChannel {
                     (HttpURLConnection)
                             URI.create(
                                             (client == null ? "http://" : "https://")
-                                                    + address
+                                                    + address()
                                                     + request)
                                     .toURL()
                                     .openConnection(Proxy.NO_PROXY);

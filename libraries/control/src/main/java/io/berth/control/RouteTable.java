@@ -24,6 +24,9 @@ public final class RouteTable implements HttpHandler {
 
     private record Entry(Login login, ControlRoute route) {}
 
+    /** The response header with the addresses of all members, once a host has been replaced. */
+    static final String MEMBERS = "Berth-Members";
+
     private static final Entry UNKNOWN = new Entry(Login.CURRENT_KEY, RouteTable::refuseUnknown);
 
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
@@ -31,6 +34,7 @@ public final class RouteTable implements HttpHandler {
     private final Supplier<AccessList> keys;
     private final BooleanSupplier hasCaughtUp;
     private final Function<Exception, String> reason;
+    private volatile Supplier<String> members = () -> null;
 
     /**
      * @param reason turns the failure of a route into the one line that the client receives.
@@ -49,6 +53,11 @@ public final class RouteTable implements HttpHandler {
         entries.put(path, new Entry(login, route));
     }
 
+    /** Adds the members' addresses to every response, unless the supplier returns null. */
+    public void announce(final Supplier<String> ingress) {
+        members = ingress;
+    }
+
     @Override
     public void handle(final HttpExchange exchange) throws IOException {
         try (exchange) {
@@ -63,6 +72,10 @@ public final class RouteTable implements HttpHandler {
     }
 
     private void serve(final HttpExchange exchange) throws IOException {
+        final String ingress = members.get();
+        if (ingress != null) {
+            exchange.getResponseHeaders().set(MEMBERS, ingress);
+        }
         final String path = exchange.getRequestURI().getPath();
         final Entry entry = entries.getOrDefault(path, UNKNOWN);
         if (entry.login() == Login.NONE) {

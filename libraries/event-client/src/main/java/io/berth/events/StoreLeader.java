@@ -1,9 +1,15 @@
 package io.berth.events;
 
+import io.berth.concurrent.BackgroundThread;
+import io.berth.concurrent.Throttle;
 import io.berth.control.AnyNode;
 import io.berth.control.EventStoreAddress;
 import io.berth.wire.Identity;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -12,6 +18,9 @@ final class StoreLeader {
 
     private final AnyNode nodes;
 
+    private final Executor finder = BackgroundThread.onDemand("berth-event-members");
+    private final Throttle searches = new Throttle(TimeUnit.SECONDS.toNanos(1), System::nanoTime);
+    private final AtomicBoolean isSearching = new AtomicBoolean();
     private volatile AnyNode members;
 
     /**
@@ -46,7 +55,8 @@ final class StoreLeader {
         if (members == null) {
             members = nodes.at(endpoints());
         }
-        final StoreRequest attempts = new StoreRequest(members, request, body);
+        final StoreRequest attempts =
+                new StoreRequest(members, request, body).onSilence(this::askForMembers);
         final byte[] response = attempts.send(deadlineNs);
         if (response != null) {
             return new Reply(response, attempts::isInDoubt);
@@ -57,9 +67,17 @@ final class StoreLeader {
                 "the event store has no leader that responds (" + attempts.reason() + ")");
     }
 
+    /** All known members may have been replaced since the last request. */
+    private void askForMembers() {
+        if (searches.admits("") && isSearching.compareAndSet(false, true)) {
+            CompletableFuture.runAsync(this::findMovedMembers, finder)
+                    .whenComplete((done, failure) -> isSearching.set(false));
+        }
+    }
+
     private void findMovedMembers() {
         try {
-            members = nodes.at(endpoints());
+            members.announced().learn(endpoints());
         } catch (final EventStoreException ignored) {
             // The known members may come back before the nodes do.
         }

@@ -49,6 +49,8 @@ final class StoreRequest {
     private final Map<Future<byte[]>, Attempt> open = new HashMap<>();
     private boolean isInDoubt;
     private boolean isInterrupted;
+    private boolean hasReachedMember;
+    private Runnable onSilence = () -> {};
     private String reason = "";
     private IOException refusal;
 
@@ -60,6 +62,12 @@ final class StoreRequest {
         this.body = body;
     }
 
+    /** Sets a task for each round of attempts until a member responds. It must not block. */
+    StoreRequest onSilence(final Runnable task) {
+        onSilence = task;
+        return this;
+    }
+
     /**
      * Returns the response, or null if none came. The deadline or an interrupt ends the retries,
      * but not the current round of attempts.
@@ -68,6 +76,9 @@ final class StoreRequest {
         byte[] response;
         do {
             response = askEach();
+            if (isUndecided(response) && !hasReachedMember) {
+                onSilence.run();
+            }
         } while (isUndecided(response) && System.nanoTime() - deadlineNs < 0 && !isInterrupted);
         while (isUndecided(response) && !open.isEmpty()) {
             response = await(SILENCE_NS);
@@ -158,6 +169,7 @@ final class StoreRequest {
             refusal = failure;
             return;
         }
+        hasReachedMember |= failure instanceof ControlException;
         isInDoubt |= mayHaveArrived(attempt.member, failure, attempt.wasConnected);
         reason = attempt.member.address() + ": " + failure.getMessage();
         members.tryLast(attempt.member);

@@ -2,6 +2,7 @@ package io.berth.front;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
+import io.berth.control.NodeListWatch;
 import io.berth.control.SelfRestart;
 import io.berth.metrics.HttpAddress;
 import io.berth.tls.ClusterTls;
@@ -69,6 +70,11 @@ public final class BerthFrontEnd {
                         });
 
         ClusterTls.useInProcess(settings.tls().internal().checked());
+        final Path key = settings.keyFile();
+        NodeListWatch.start(
+                settings.ingress(),
+                key == null ? null : key.resolveSibling("front-end.nodes"),
+                log);
         final FrontEnd frontEnd;
         try {
             frontEnd = FrontEnd.start(settings, log);

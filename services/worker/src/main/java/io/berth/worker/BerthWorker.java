@@ -7,6 +7,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessLog;
 import io.berth.control.AnyNode;
 import io.berth.control.CodeHint;
+import io.berth.control.NodeListWatch;
 import io.berth.control.SelfRestart;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.events.EventClient;
@@ -120,6 +121,7 @@ public final class BerthWorker {
         useTls(context.tls());
         final WorkerMonitor monitor = new WorkerMonitor(context.settings().name());
         try (History history = history(context, log);
+                NodeListWatch nodes = watchNodes(context, log);
                 WorkerDriver driver = WorkerDriver.launch(context, log);
                 MetricsServer http =
                         MetricsServer.start(
@@ -251,6 +253,14 @@ public final class BerthWorker {
                                         + URLEncoder.encode(name, StandardCharsets.UTF_8)
                                         + ".cbor"),
                 store::report,
+                log);
+    }
+
+    private static NodeListWatch watchNodes(final WorkerContext context, final ProcessLog log) {
+        final String name = URLEncoder.encode(context.settings().name(), StandardCharsets.UTF_8);
+        return NodeListWatch.start(
+                context.ingressEndpoints(),
+                context.functionLogDir().resolveSibling("nodes-" + name),
                 log);
     }
 
