@@ -8,8 +8,10 @@ import io.berth.node.member.MemberContext;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeOperations;
 import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -64,7 +66,7 @@ public final class AccessKeeper implements AutoCloseable {
                         && node.status().isSettled()) {
                     enrol();
                 }
-                final List<String> removed = list.nodesOtherThan(ctx.configuration().memberIds());
+                final List<String> removed = obsolete(list);
                 if (!removed.isEmpty()
                         && node.status().isLeader()
                         && node.counter(ServiceCounters.Kind.FEATURE_LEVEL)
@@ -73,6 +75,25 @@ public final class AccessKeeper implements AutoCloseable {
                 }
             } while (!thread.pause(POLL_MS));
         }
+    }
+
+    /** Returns the names of the keys of removed nodes and replaced hosts. */
+    private List<String> obsolete(final AccessList list) {
+        final List<String> names =
+                new ArrayList<>(list.nodesOtherThan(ctx.configuration().memberIds()));
+        ctx.configuration()
+                .memberList()
+                .roster()
+                .successors()
+                .forEach(
+                        (id, successor) -> {
+                            final Grant grant = list.current("node#" + id);
+                            if (grant != null
+                                    && grant.key().toString().equals(successor.formerKey())) {
+                                names.add(grant.name());
+                            }
+                        });
+        return names;
     }
 
     private void keep(final AccessList list) {
@@ -106,7 +127,7 @@ public final class AccessKeeper implements AutoCloseable {
         }
     }
 
-    /** Deletes the keys of nodes that a resize or a restore has removed. */
+    /** Deletes the keys of nodes that a resize, a restore or a replacement has removed. */
     private void forget(final List<String> removed) {
         try (AeronCluster session = NodeSession.connect(ctx.configuration(), access.identity())) {
             final ExpandableArrayBuffer message = new ExpandableArrayBuffer();

@@ -11,6 +11,7 @@ import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.transport.SourceFilter;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ public final class MemberSources implements SourceFilter {
     private final NodeAccess access;
     private final boolean alwaysDrops;
     private final String ingress;
-    private final Set<String> hosts = new HashSet<>();
+    private final NodeConfiguration configuration;
     private final Consumer<String> log;
     private final Executor resolver = BackgroundThread.onDemand("berth-member-names");
     private final Map<String, List<InetAddress>> resolved = new HashMap<>();
@@ -62,12 +63,7 @@ public final class MemberSources implements SourceFilter {
         alwaysDrops =
                 beganEmpty(configuration.nodeDir()) || !configuration.access().sources().isEmpty();
         ingress = configuration.self().ingress();
-        hosts.addAll(configuration.access().sources());
-        for (final MemberEndpoints member : configuration.members()) {
-            for (final String[] endpoint : member.endpoints()) {
-                hosts.add(MemberEndpoints.host(endpoint[1]));
-            }
-        }
+        this.configuration = configuration;
         lookUp();
     }
 
@@ -132,12 +128,33 @@ public final class MemberSources implements SourceFilter {
                                 + what
                                 + " before keys are required, or its packets will be dropped";
         if (!members.contains(source) && told.size() < MAX_TOLD && told.add(line)) {
-            log.accept(line);
+            log.accept(
+                    isReplaced(source)
+                            ? "ignoring "
+                                    + source.getHostAddress()
+                                    + ", whose node was replaced: stop Berth on that host"
+                            : line);
         }
         isLookingUp = false;
     }
 
+    private boolean isReplaced(final InetAddress source) {
+        final String host =
+                source instanceof Inet6Address
+                        ? '[' + source.getHostAddress() + ']'
+                        : source.getHostAddress();
+        return configuration.memberList().roster().successors().values().stream()
+                .anyMatch(successor -> successor.formerHosts().contains(host));
+    }
+
     private void lookUp() {
+        final Set<String> hosts = new HashSet<>(configuration.access().sources());
+        for (final MemberEndpoints member : configuration.members()) {
+            for (final String[] endpoint : member.endpoints()) {
+                hosts.add(MemberEndpoints.host(endpoint[1]));
+            }
+        }
+        resolved.keySet().retainAll(hosts);
         for (final String host : hosts) {
             try {
                 resolved.put(host, List.of(InetAddress.getAllByName(host)));

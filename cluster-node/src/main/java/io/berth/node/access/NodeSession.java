@@ -6,6 +6,7 @@ import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
 import io.berth.cluster.Principal;
 import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.MemberList;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.transport.DriverSetup;
 import io.berth.wire.Identity;
@@ -35,12 +36,14 @@ public final class NodeSession {
                                                 .errorHandler(error -> {})))
                         .ownsAeronClient(true)
                         .ingressChannel("aeron:udp?term-length=64k")
-                        .ingressEndpoints(MemberEndpoints.ingressEndpoints(configuration.members()))
+                        .ingressEndpoints(configuration.ingress())
                         .egressChannel(
                                 channelTo(
                                         identity == null
                                                 ? MemberEndpoints.host(self.ingress()) + ":0"
-                                                : self.archive()))
+                                                : loginEndpoint(
+                                                        self,
+                                                        configuration.memberList().generation())))
                         .egressStreamId(SessionCredentials.newAnswerStream())
                         .credentialsSupplier(
                                 identity == null
@@ -54,13 +57,20 @@ public final class NodeSession {
      * Returns the member whose archive port is the response channel, or {@link Principal#NO_NODE}.
      * The match is exact, because an extra parameter could redirect responses.
      */
-    static int memberAt(final String responseChannel, final List<MemberEndpoints> members) {
-        for (final MemberEndpoints member : members) {
-            if (partsOf(channelTo(member.archive())).equals(partsOf(responseChannel))) {
+    static int memberAt(final String responseChannel, final MemberList members) {
+        for (final MemberEndpoints member : members.current()) {
+            final String endpoint =
+                    loginEndpoint(member, members.roster().generationOf(member.id()));
+            if (partsOf(channelTo(endpoint)).equals(partsOf(responseChannel))) {
                 return member.id();
             }
         }
         return Principal.NO_NODE;
+    }
+
+    /** The generation keeps a replaced host at the same address from enrolling its key again. */
+    private static String loginEndpoint(final MemberEndpoints member, final int generation) {
+        return member.archive() + (generation == 0 ? "" : "|alias=generation-" + generation);
     }
 
     private static List<String> partsOf(final String channel) {

@@ -92,7 +92,7 @@ public final class SessionAuthenticator implements Authenticator {
         applicant.nodeId =
                 applicant.key == null
                         ? Principal.NO_NODE
-                        : NodeSession.memberAt(guard.responseChannel(), configuration.members());
+                        : NodeSession.memberAt(guard.responseChannel(), configuration.memberList());
         applicants.put(sessionId, applicant);
         guard.bindToRequest(sessionId);
     }

@@ -73,6 +73,11 @@ public final class ControlServer implements AutoCloseable {
         routes = new RouteTable(() -> access.known(), this::hasCurrentKeys, ControlServer::reason);
         operator = new OperatorRoutes(configuration, log, restarts);
         operator.addTo(routes);
+        routes.announce(
+                () ->
+                        configuration.memberList().roster().isEmpty()
+                                ? null
+                                : configuration.ingress());
         // Refusing this request would make the leader assume that this node never syncs to disk.
         openRoute(MajoritySync.PATH, request -> request.answer(new Fields().with("position", 0)));
 

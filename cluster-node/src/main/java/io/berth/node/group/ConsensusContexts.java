@@ -7,6 +7,7 @@ import io.berth.node.member.FailoverTimings;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeThreads;
+import io.berth.node.roster.ConsensusGuard;
 import io.berth.transport.ProcessClock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,10 @@ final class ConsensusContexts {
                 .ingressChannel("aeron:udp")
                 .egressChannel(egressChannel(configuration))
                 .logChannel("aeron:udp?fc=max|term-length=" + configuration.logTermLength())
-                .consensusChannel("aeron:udp?term-length=64k")
+                .consensusChannel(
+                        "aeron:udp?term-length=64k"
+                                + ConsensusGuard.channelParameters(
+                                        configuration.memberList().generation()))
                 .replicationChannel(
                         "aeron:udp?endpoint=" + MemberEndpoints.host(self.catchup()) + ":0")
                 .archiveContext(ctx.archiveClientContext())

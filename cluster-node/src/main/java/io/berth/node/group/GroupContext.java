@@ -39,6 +39,8 @@ import io.berth.node.member.NodeStartException;
 import io.berth.node.member.NodeThreads;
 import io.berth.node.repair.NodeIntegrity;
 import io.berth.node.repair.NodeRepair;
+import io.berth.node.roster.ConsensusGuard;
+import io.berth.node.roster.MemberMover;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
@@ -75,6 +77,7 @@ public class GroupContext extends MemberContext {
     protected final SessionLimits sessionLimits;
     private final NewLeaderGrace grace;
     private final Candidacy candidacy;
+    private final MemberMover mover;
     private IngressGuard guard;
     private boolean concluded;
     private NodeWaits waits;
@@ -87,6 +90,7 @@ public class GroupContext extends MemberContext {
     public GroupContext(final NodeConfiguration configuration) {
         super(configuration);
         candidacy = new Candidacy(configuration.failover());
+        mover = new MemberMover(configuration.memberList());
         sessionLimits = new SessionLimits(configuration.maxSessions());
         grace =
                 new NewLeaderGrace(
@@ -288,7 +292,7 @@ public class GroupContext extends MemberContext {
                 .clusterClock(
                         new PatientClock(
                                 new NodeClock(), configuration.failover(), patience::onCycle))
-                .clusterTimeConsumerSupplier(ignored -> candidacy::afterCycle)
+                .clusterTimeConsumerSupplier(ignored -> this::afterCycle)
                 .random(patience.nominations(ConsensusContexts.nominationOrder(configuration)))
                 .errorHandler(truncation.errors(patience.errors(errorHandler)));
     }
@@ -306,6 +310,13 @@ public class GroupContext extends MemberContext {
         guard.install(module);
         grace.install(module);
         candidacy.install(module);
+        mover.install(module);
+        ConsensusGuard.install(module, configuration.memberList());
+    }
+
+    private void afterCycle(final long nowNs) {
+        candidacy.afterCycle(nowNs);
+        mover.afterCycle();
     }
 
     private void endLateCandidate() {

@@ -2,6 +2,7 @@ package io.berth.node.group;
 
 import io.berth.cluster.Failures;
 import io.berth.config.ProcessLog;
+import io.berth.control.NodeListWatch;
 import io.berth.metrics.MetricsServer;
 import io.berth.node.control.ControlServer;
 import io.berth.node.member.Membership;
@@ -9,6 +10,7 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeStartException;
 import io.berth.node.member.RestartMode;
+import io.berth.node.roster.RosterKeeper;
 import io.berth.tls.ClusterTls;
 import io.berth.transport.DriverSetup;
 import java.io.PrintStream;
@@ -154,8 +156,11 @@ public final class NodeLauncher {
             process = name + ' ' + configuration.nodeId();
             final ProcessLog log = new ProcessLog(err, process);
             try (ControlServer control =
-                    new ControlServer(configuration, member.access(log), log, run)) {
-                return runParts(member, locks, control, log);
+                            new ControlServer(configuration, member.access(log), log, run);
+                    RosterKeeper roster =
+                            new RosterKeeper(configuration, log, run.ended::countDown)) {
+                control.openRoute(NodeListWatch.PATH, roster::serve);
+                return runParts(member, locks, control, roster, log);
             }
         }
     }
@@ -164,11 +169,18 @@ public final class NodeLauncher {
             final GroupMember member,
             final NodeLocks locks,
             final ControlServer control,
+            final RosterKeeper roster,
             final ProcessLog log) {
         final NodeConfiguration configuration = member.configuration();
         Membership.check(configuration, log);
         member.open(control, log);
-        NodeRejoin.run(configuration, member.externalState(log), log, stopRequested::get);
+        roster.join(stopRequested::get);
+        NodeRejoin.run(
+                configuration,
+                member.externalState(log),
+                log,
+                () -> stopRequested.get() || configuration.memberList().isReplaced());
+        roster.requireNotReplaced();
         if (stopRequested.get()) {
             // An interrupted rejoin may have left the node without data, so it must not vote.
             log(out, "stopped");
@@ -196,6 +208,7 @@ public final class NodeLauncher {
             member.stop();
             CloseGuard.close(node::close, closeLimitMs(), this::endByForce);
         }
+        roster.requireNotReplaced();
         if (stopRequested.get()) {
             log(out, "stopped");
             return EXIT_OK;

@@ -108,4 +108,11 @@ public final class Membership {
         return terms.toFile().length() > 0
                 && Files.exists(nodeDir.resolve("archive").resolve("archive.catalog"));
     }
+
+    /** Returns where the settings of a node's event store member are, whether they exist or not. */
+    public static Path eventStoreSettings(final Path nodeFile) {
+        final String name = nodeFile.getFileName().toString().replaceFirst("\\.properties$", "");
+        return nodeFile.resolveSibling(
+                (name.equals("node") ? "" : name + '-') + "events.properties");
+    }
 }

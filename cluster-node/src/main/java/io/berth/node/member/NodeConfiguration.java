@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  */
 public record NodeConfiguration(
         int nodeId,
-        List<MemberEndpoints> members,
+        MemberList memberList,
         Path nodeDir,
         Path aeronDir,
         NodeProfile profile,
@@ -123,7 +123,7 @@ public record NodeConfiguration(
         final NodeConfiguration configuration =
                 new NodeConfiguration(
                         nodeId,
-                        members,
+                        MemberList.read(properties, nodeId, members, nodeDir),
                         nodeDir,
                         aeronDir,
                         profile,
@@ -205,32 +205,44 @@ public record NodeConfiguration(
         return timeoutNs;
     }
 
+    /** Returns the members at their current addresses, which change when a host is replaced. */
+    public List<MemberEndpoints> members() {
+        return memberList.current();
+    }
+
     /** Returns this node's addresses. */
     public MemberEndpoints self() {
-        for (final MemberEndpoints member : members) {
-            if (member.id() == nodeId) {
-                return member;
-            }
-        }
-        throw new IllegalStateException("node is not among its members");
+        return member(nodeId);
+    }
+
+    public MemberEndpoints member(final int id) {
+        return members().stream().filter(member -> member.id() == id).findFirst().orElseThrow();
     }
 
     /** Returns the endpoints for clients: {@code 0=host:port,1=host:port,…}. */
     public String ingress() {
-        return MemberEndpoints.ingressEndpoints(members);
+        return MemberEndpoints.ingressEndpoints(members());
     }
 
-    /** Returns a channel to the control service of each other node. */
+    /**
+     * Returns a channel to the control service of each other node. It follows that node to a new
+     * host.
+     */
     public List<ControlChannel> otherNodes(final Supplier<Identity> key) {
-        return members.stream()
-                .filter(member -> member.id() != nodeId)
-                .flatMap(member -> IngressEndpoints.addresses(member.ingress()).stream())
-                .map(address -> new ControlChannel(address, key))
+        return memberIds().stream()
+                .filter(id -> id != nodeId)
+                .map(
+                        id ->
+                                new ControlChannel(
+                                        () ->
+                                                IngressEndpoints.addresses(member(id).ingress())
+                                                        .get(0),
+                                        key))
                 .toList();
     }
 
     public List<Integer> memberIds() {
-        return members.stream().map(MemberEndpoints::id).toList();
+        return members().stream().map(MemberEndpoints::id).toList();
     }
 
     private static int nodeId(final ProcessProperties properties) {

@@ -84,6 +84,7 @@ public final class CheckpointFetch implements ExternalState {
 
     @Override
     public void fetchMost(final BooleanSupplier isStopped) {
+        awaitAccess(isStopped);
         try {
             FileTrees.delete(draft);
             for (final ControlChannel other : List.copyOf(others)) {
@@ -96,6 +97,44 @@ public final class CheckpointFetch implements ExternalState {
         } catch (final IOException failure) {
             // The complete copy meets the same failure, and reports it.
         }
+    }
+
+    /**
+     * The member uses its node's key, which a new node enrols only after it has fetched its own
+     * data.
+     */
+    private void awaitAccess(final BooleanSupplier isStopped) {
+        final String refusal = refusal();
+        if (refusal != null) {
+            log.accept(
+                    "waits until the node on this host has joined the cluster, because "
+                            + refusal
+                            + " does not accept its key yet");
+            while (!isStopped.getAsBoolean() && refusal() != null) {
+                LockSupport.parkNanos(RETRY_NS);
+            }
+        }
+    }
+
+    /**
+     * Returns the address of a member that refuses the key, or null if none does or any accepts it.
+     */
+    private String refusal() {
+        String refusing = null;
+        for (final ControlChannel other : others) {
+            try {
+                list(other, ANY);
+                return null;
+            } catch (final IOException failure) {
+                if (ControlException.is(failure, ControlException.NOT_FOUND)) {
+                    return null;
+                }
+                if (ControlException.is(failure, ControlException.REFUSED)) {
+                    refusing = other.address();
+                }
+            }
+        }
+        return refusing;
     }
 
     /** Returns false if the member has no checkpoint or does not respond. */

@@ -133,11 +133,11 @@ class SessionAuthenticatorTest {
     void shouldTakeForANodeOnlyWhoIsChallengedAtItsPort() {
         final String channel =
                 "aeron:udp?rejoin=false|term-length=64k|endpoint=" + configuration.self().archive();
-        assertEquals(0, NodeSession.memberAt(channel, configuration.members()));
+        assertEquals(0, NodeSession.memberAt(channel, configuration.memberList()));
         for (final String more : List.of("0", "|endpoint=127.0.0.9:1", "|control-mode=dynamic")) {
             assertEquals(
                     Principal.NO_NODE,
-                    NodeSession.memberAt(channel + more, configuration.members()));
+                    NodeSession.memberAt(channel + more, configuration.memberList()));
         }
     }
 

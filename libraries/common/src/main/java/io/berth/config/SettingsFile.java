@@ -1,5 +1,6 @@
 package io.berth.config;
 
+import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -56,6 +57,26 @@ public final class SettingsFile {
         file.entries.forEach(
                 (key, entry) -> values.put(SettingText.meant(key), SettingText.meant(entry.value)));
         return values;
+    }
+
+    /** Replaces a setting, or removes it if the value is null. The value must need no escaping. */
+    public static void set(final Path path, final String key, final String value)
+            throws IOException {
+        final List<String> kept = new ArrayList<>();
+        boolean continues = false;
+        for (final String line : TextFile.lines(path, Integer.MAX_VALUE)) {
+            final boolean isOfKey =
+                    continues && !isSetting(line)
+                            || line.strip().split("[=:\\s]", 2)[0].equals(key);
+            continues = isOfKey && endsOpen(line.strip());
+            if (!isOfKey) {
+                kept.add(line);
+            }
+        }
+        if (value != null) {
+            kept.add(key + '=' + value);
+        }
+        DurableFiles.write(path, kept);
     }
 
     /** Returns the entries by key, in file order. */

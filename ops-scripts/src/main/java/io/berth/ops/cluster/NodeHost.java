@@ -7,10 +7,12 @@ import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.events.member.EventStoreSettings;
 import io.berth.node.FailedEntryFile;
+import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeStartException;
 import io.berth.node.member.SkipProperty;
+import io.berth.node.roster.HostRoster;
 import io.berth.node.storage.EpochFiles;
 import io.berth.ops.install.MemberSettings;
 import io.berth.ops.local.NodeFiles;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -135,7 +138,11 @@ public final class NodeHost {
             return whileStopped(
                     member.get(), () -> restoreWithMember(from, command, events, member.get()));
         }
-        final Map<String, Object> report = restoreNode(from, command);
+        // A running member would keep the replacements that the node forgets.
+        final Map<String, Object> report =
+                member.filter(HostRoster::exists)
+                        .map(own -> whileStopped(own, () -> restoreNode(from, command)))
+                        .orElseGet(() -> restoreNode(from, command));
         if (member.isPresent() && hasStore(member.get())) {
             events.describe();
         }
@@ -165,6 +172,7 @@ public final class NodeHost {
                 () -> {
                     final int epoch = backup.epochAfter(EpochFiles.used(node.nodeDir()));
                     backup.putInto(node.nodeDir(), epoch);
+                    forgetReplacements();
                     lines.accept(
                             "node %d has the state of %s, of cluster %s; its previous state is in %s"
                                     .formatted(
@@ -278,13 +286,45 @@ public final class NodeHost {
                 member().filter(own -> isCarried || hasStore(own));
         if (member.isPresent()) {
             return whileStopped(
-                    () -> whileStopped(member.get(), () -> resize.step(transfer, member.get())));
+                    () ->
+                            whileStopped(
+                                    member.get(),
+                                    () -> resizing(() -> resize.step(transfer, member.get()))));
         }
         if (isCarried) {
             throw new UserError(
                     "this resize includes the event store, but this host has no member: run 'berth events init' first");
         }
-        return whileStopped(() -> resize.step(transfer));
+        return whileStopped(() -> resizing(() -> resize.step(transfer)));
+    }
+
+    /** A step that is refused, or that was finished long ago, leaves the replacements alone. */
+    private <T> T resizing(final Work<T> step) throws IOException {
+        final Path lock = node.nodeDir().resolve(Membership.RESIZE_LOCK);
+        final Optional<List<Integer>> before = Membership.recorded(node.nodeDir());
+        final T report = step.run();
+        if (Files.exists(lock) || !before.equals(Membership.recorded(node.nodeDir()))) {
+            forgetReplacements();
+        }
+        return report;
+    }
+
+    private void forgetReplacements() throws IOException {
+        final Path ofMember = MemberSettings.fileFor(file);
+        final Optional<NodeConfiguration> member =
+                Optional.of(ofMember)
+                        .filter(Files::exists)
+                        .map(MemberSettings::load)
+                        .filter(HostRoster::exists);
+        if (member.isPresent()) {
+            HostRoster.dissolve(ofMember, member.get());
+        }
+        if (HostRoster.exists(node)) {
+            HostRoster.dissolve(file, node);
+            lines.accept(
+                    "%s now lists the nodes' current addresses, %s; keep all replaced hosts off"
+                            .formatted(file, node.ingress()));
+        }
     }
 
     private <T> T whileStopped(final Work<T> work) {

@@ -5,7 +5,7 @@ import io.berth.cluster.FailedEntry;
 import io.berth.concurrent.Await;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
-import io.berth.config.TextFile;
+import io.berth.config.SettingsFile;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
@@ -13,7 +13,6 @@ import io.berth.node.FailedEntryFile;
 import io.berth.node.member.SkipProperty;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
-import io.berth.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,10 +137,7 @@ public final class SkipEntryTool {
                                     ProcessProperties.load(file).text(SkipProperty.KEY)));
             skips.removeIf(other -> other.position() == skip.position());
             skips.add(skip);
-            final List<String> lines = new ArrayList<>(TextFile.lines(file, Integer.MAX_VALUE));
-            lines.removeIf(line -> line.strip().split("[=:\\s]", 2)[0].equals(SkipProperty.KEY));
-            lines.add(SkipProperty.KEY + "=" + SkipProperty.format(skips));
-            DurableFiles.write(file, lines);
+            SettingsFile.set(file, SkipProperty.KEY, SkipProperty.format(skips));
         } catch (final IOException ex) {
             throw new UserError("cannot change " + file + ": " + Errors.reason(ex), ex);
         } catch (final ConfigurationException ex) {

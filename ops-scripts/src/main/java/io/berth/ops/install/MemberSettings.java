@@ -3,6 +3,7 @@ package io.berth.ops.install;
 import io.berth.errors.UserError;
 import io.berth.events.member.EventStoreSettings;
 import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeStartException;
 import java.nio.file.Path;
@@ -24,9 +25,7 @@ public final class MemberSettings {
 
     /** Returns where the member's settings are, whether they exist or not. */
     public static Path fileFor(final Path nodeFile) {
-        final String name = nodeFile.getFileName().toString().replaceFirst("\\.properties$", "");
-        return nodeFile.resolveSibling(
-                (name.equals("node") ? "" : name + '-') + "events.properties");
+        return Membership.eventStoreSettings(nodeFile);
     }
 
     /** Loads a member's settings, and throws {@link UserError} if they are invalid. */

@@ -49,7 +49,9 @@ public record EventStoreSettings(NodeConfiguration member, NodeConfiguration nod
             properties.warnings().forEach(line -> log.accept("warning: " + line));
             check(member, properties);
             log.accept("settings " + properties.inForce());
-            return new EventStoreSettings(member, nodeOf(nodeFile));
+            final NodeConfiguration node = nodeOf(nodeFile);
+            member.memberList().follow(node);
+            return new EventStoreSettings(member, node);
         } catch (final ConfigurationException invalid) {
             throw NodeStartException.badConfiguration(invalid.getMessage());
         }

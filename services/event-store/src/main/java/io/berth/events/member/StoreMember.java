@@ -109,8 +109,9 @@ final class StoreMember implements GroupMember {
         CheckpointFetch.serve(configuration().nodeDir(), control::route);
         control.openRoute(AgreedClock.PATH, AgreedClock::serve);
         control.beforeLogin(keys::refresh);
+        configuration().memberList().onMove(() -> announceMove(context.log()));
         try {
-            settings.address().writeTo(Files.createDirectories(settings.node().nodeDir()));
+            announce();
         } catch (final IOException failure) {
             throw NodeStartException.badEnvironment(
                     "the member cannot tell its node where the store is, because it cannot write to "
@@ -120,6 +121,20 @@ final class StoreMember implements GroupMember {
                             + "): run both as the same user");
         }
         running = context;
+    }
+
+    private synchronized void announce() throws IOException {
+        settings.address().writeTo(Files.createDirectories(settings.node().nodeDir()));
+    }
+
+    private void announceMove(final Consumer<String> log) {
+        try {
+            announce();
+        } catch (final IOException failure) {
+            log.accept(
+                    "warning: cannot tell the node the store's new addresses: "
+                            + FileTrees.reason(failure));
+        }
     }
 
     @Override
