@@ -66,7 +66,6 @@ public final class PayloadChannels {
         return "aeron:udp?endpoint="
                 + endpoint
                 + terms(pair)
-                + FrameLengths.towards(endpoint)
                 + "|response-correlation-id="
                 + answerSubscriptionRegistrationId;
     }
@@ -85,6 +84,14 @@ public final class PayloadChannels {
                 + FrameLengths.inResponseTo(runs.mtuLength())
                 + "|response-correlation-id="
                 + runs.correlationId();
+    }
+
+    /**
+     * Returns a channel that carries nothing, but keeps a worker's second port open for probes
+     * while it has no caller.
+     */
+    public static String answerPlaceholder(final String endpoint) {
+        return answerSubscription(endpoint) + "|response-correlation-id=prototype";
     }
 
     /** Returns the control address of a worker's responses: its endpoint's port plus one. */

@@ -6,6 +6,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.berth.client.protocol.TransferOutput;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /** A client's pair of streams with one worker: one for payloads and one for responses. */
@@ -24,6 +25,7 @@ final class PayloadConnection {
 
     private long subscriptionId = Aeron.NULL_VALUE;
     private long publicationId = Aeron.NULL_VALUE;
+    private FrameLengths frames;
     private Subscription subscription;
     private ExclusivePublication publication;
     private long openedNs;
@@ -98,6 +100,7 @@ final class PayloadConnection {
     }
 
     void close() {
+        CloseHelper.quietClose(frames);
         if (publication != null) {
             publication.close();
         } else if (publicationId != Aeron.NULL_VALUE && !aeron.isClosed()) {
@@ -131,6 +134,7 @@ final class PayloadConnection {
             return 0;
         }
         if (subscriptionId == Aeron.NULL_VALUE) {
+            frames = FrameLengths.towards(endpoint, nowNs);
             subscriptionId =
                     aeron.asyncAddSubscription(
                             PayloadChannels.answerSubscription(endpoint), pair.toClient);
@@ -141,10 +145,15 @@ final class PayloadConnection {
             return subscription == null ? 0 : 1;
         }
         if (publicationId == Aeron.NULL_VALUE) {
+            final String frameLength = frames.poll(nowNs);
+            if (frameLength == null) {
+                return 0;
+            }
             publicationId =
                     aeron.asyncAddExclusivePublication(
                             PayloadChannels.runPublication(
-                                    pair, endpoint, subscription.registrationId()),
+                                            pair, endpoint, subscription.registrationId())
+                                    + frameLength,
                             pair.toWorker);
             return 1;
         }

@@ -9,6 +9,7 @@ import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.archive.codecs.RecordingState;
+import io.aeron.cluster.ConsensusModule;
 import io.berth.storage.DiskFaults;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
@@ -61,6 +62,24 @@ public final class ArchiveCatalog {
     /** Returns where a recording ends, or -1 if it has not been stopped. */
     public static long stopPosition(final Path archiveDir, final long id) throws IOException {
         return read(archiveDir).require(id).stop();
+    }
+
+    /**
+     * Returns the frame length of the log or the newest snapshot, whichever is longer, or 0 if
+     * there is neither.
+     */
+    public static int frameLength(final Path archiveDir) throws IOException {
+        final ArchiveCatalog catalog = read(archiveDir);
+        int ofLog = 0;
+        int ofNewest = 0;
+        for (final int offset : catalog.offsets.values()) {
+            final RecordingDescriptorDecoder fields = catalog.fieldsAt(offset);
+            ofNewest = fields.mtuLength();
+            if (fields.streamId() == ConsensusModule.Configuration.logStreamId()) {
+                ofLog = ofNewest;
+            }
+        }
+        return Math.max(ofLog, ofNewest);
     }
 
     private void parse() throws DamageException {
@@ -117,14 +136,17 @@ public final class ArchiveCatalog {
         return new RecordingDescriptorHeaderDecoder().wrap(buffer, offset, ENTRY_HEADER, VERSION);
     }
 
+    private RecordingDescriptorDecoder fieldsAt(final int offset) {
+        return new RecordingDescriptorDecoder()
+                .wrap(
+                        buffer,
+                        offset + ENTRY_HEADER,
+                        RecordingDescriptorDecoder.BLOCK_LENGTH,
+                        VERSION);
+    }
+
     private Recording recordingAt(final int offset) {
-        final RecordingDescriptorDecoder fields =
-                new RecordingDescriptorDecoder()
-                        .wrap(
-                                buffer,
-                                offset + ENTRY_HEADER,
-                                RecordingDescriptorDecoder.BLOCK_LENGTH,
-                                VERSION);
+        final RecordingDescriptorDecoder fields = fieldsAt(offset);
         return new Recording(
                 file.getParent(),
                 fields.recordingId(),

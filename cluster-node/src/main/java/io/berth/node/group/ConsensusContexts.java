@@ -8,6 +8,7 @@ import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeThreads;
 import io.berth.node.roster.ConsensusGuard;
+import io.berth.transport.DriverSetup;
 import io.berth.transport.ProcessClock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +73,7 @@ final class ConsensusContexts {
      */
     private static String egressChannel(final NodeConfiguration configuration) {
         return "aeron:udp?interface=0.0.0.0/0|linger=500ms|mtu="
-                + GroupContext.MTU_LENGTH
+                + DriverSetup.DATAGRAM_LENGTH
                 + "|term-length="
                 + configuration.egressTermLength();
     }

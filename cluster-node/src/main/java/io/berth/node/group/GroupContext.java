@@ -66,9 +66,6 @@ import org.agrona.concurrent.SystemNanoClock;
 public class GroupContext extends MemberContext {
     private static final boolean FOLLOWS_LEVELS = TermVersionCheck.install();
 
-    /** The maximum frame length in bytes. It fits an MTU of 1500, with space for tunnel headers. */
-    static final int MTU_LENGTH = 1408;
-
     private static final int DATA_HEADER_LENGTH = 32;
     private static final int SESSION_HEADER_LENGTH = 32;
 
@@ -197,7 +194,8 @@ public class GroupContext extends MemberContext {
             throw new IllegalStateException("a node context can be used only once");
         }
         concluded = true;
-        final int largestEgress = MTU_LENGTH - DATA_HEADER_LENGTH - SESSION_HEADER_LENGTH;
+        final int largestEgress =
+                DriverSetup.DATAGRAM_LENGTH - DATA_HEADER_LENGTH - SESSION_HEADER_LENGTH;
         if (Outbox.MAX_MESSAGE_LENGTH > largestEgress
                 || Outbox.MAX_MESSAGE_LENGTH + SESSION_HEADER_LENGTH
                         > configuration.egressTermLength() / 8) {

@@ -10,8 +10,10 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.NodeStartException;
 import io.berth.node.member.RestartMode;
+import io.berth.node.network.NetworkRoutes;
 import io.berth.node.roster.RosterKeeper;
 import io.berth.tls.ClusterTls;
+import io.berth.transport.DriverPorts;
 import io.berth.transport.DriverSetup;
 import java.io.PrintStream;
 import java.nio.file.InvalidPathException;
@@ -160,7 +162,15 @@ public final class NodeLauncher {
                     RosterKeeper roster =
                             new RosterKeeper(configuration, log, run.ended::countDown)) {
                 control.openRoute(NodeListWatch.PATH, roster::serve);
+
+                DriverSetup.forService(
+                        configuration.responsePorts().first(),
+                        configuration.responsePorts().last(),
+                        log);
+                new NetworkRoutes(configuration).addTo(control);
                 return runParts(member, locks, control, roster, log);
+            } finally {
+                DriverPorts.OF_PROCESS.closeStandIns();
             }
         }
     }

@@ -78,7 +78,7 @@ public record NodeNeeds(
 
     /** Returns the maximum frame length in bytes, excluding UDP and IP headers. */
     public int mtuLength() {
-        return GroupContext.MTU_LENGTH;
+        return DriverSetup.DATAGRAM_LENGTH;
     }
 
     /** Describes the first endpoint that cannot be bound, or returns empty if all can. */

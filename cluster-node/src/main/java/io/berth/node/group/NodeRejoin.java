@@ -19,6 +19,7 @@ import io.berth.node.repair.ExternalState;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.NodeLog;
 import io.berth.storage.DurableFiles;
+import io.berth.transport.DriverSetup;
 import io.berth.transport.PrivateDriver;
 import java.io.File;
 import java.io.IOException;
@@ -105,6 +106,7 @@ public final class NodeRejoin implements AutoCloseable {
                                     .controlChannelEnabled(!isDamaged)
                                     .archiveClientContext(
                                             new AeronArchive.Context()
+                                                    .controlMtuLength(DriverSetup.DATAGRAM_LENGTH)
                                                     .controlResponseChannel(responseChannel()))
                                     .threadingMode(ArchiveThreadingMode.INVOKER));
             aeron = Aeron.connect(ctx.invokedAeronContext(driver.sharedAgentInvoker()));
@@ -350,6 +352,7 @@ public final class NodeRejoin implements AutoCloseable {
                 .agentInvoker(archive.invoker())
                 .controlRequestChannel("aeron:udp?endpoint=localhost:0")
                 .controlResponseChannel(responseChannel())
+                .controlMtuLength(DriverSetup.DATAGRAM_LENGTH)
                 .controlTermBufferLength(64 << 10);
     }
 

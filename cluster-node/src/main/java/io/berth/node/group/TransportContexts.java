@@ -3,9 +3,12 @@ package io.berth.node.group;
 import io.aeron.CommonContext;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.media.ControlMode;
 import io.berth.node.access.MemberNameResolver;
 import io.berth.node.access.MemberSources;
 import io.berth.node.disk.FrameChecksum;
@@ -13,9 +16,13 @@ import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeProfile;
 import io.berth.node.member.NodeThreads;
+import io.berth.node.network.NetworkRoutes;
 import io.berth.node.storage.DiskSpace;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.ProcessClock;
+import io.berth.transport.SessionPort;
+import io.berth.transport.SocketWaiter;
+import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentInvoker;
 
@@ -43,8 +50,10 @@ final class TransportContexts {
                         // leader. Disable it if no names need resolving.
                         .asyncExecutorEnabled(!MemberEndpoints.areLiterals(configuration.members()))
                         .termBufferSparseFile(true)
-                        .mtuLength(GroupContext.MTU_LENGTH)
-                        .ipcMtuLength(GroupContext.MTU_LENGTH)
+                        .mtuLength(DriverSetup.DATAGRAM_LENGTH)
+                        // Snapshots are written over IPC, and other nodes fetch them with the same
+                        // frames.
+                        .ipcMtuLength(DriverSetup.DATAGRAM_LENGTH)
                         .publicationTermBufferLength(configuration.profile().ipcTermLength)
                         .ipcTermBufferLength(configuration.profile().ipcTermLength)
                         .counterValuesBufferLength(COUNTERS_LENGTH)
@@ -63,6 +72,7 @@ final class TransportContexts {
                 && ctx.configuration().members().size() > 1) {
             driver.sendChannelEndpointSupplier(ctx.setupRepeater());
         }
+        sendFromSessionPort(driver, configuration, dev ? ctx.waits().node() : null);
         if (!dev) {
             driver.conductorIdleStrategy(ctx.newParkingStrategy())
                     .conductorThreadFactory(NodeThreads.named(NodeThreads.DRIVER))
@@ -72,6 +82,27 @@ final class TransportContexts {
                     .receiverThreadFactory(NodeThreads.named(NodeThreads.RECEIVER));
         }
         return driver;
+    }
+
+    /** Only the channels of sessions name an interface; see {@link ConsensusContexts}. */
+    private static void sendFromSessionPort(
+            final MediaDriver.Context driver,
+            final NodeConfiguration configuration,
+            final SocketWaiter waiter) {
+        final InetSocketAddress port = NetworkRoutes.sessionPort(configuration);
+        final SendChannelEndpointSupplier others = driver.sendChannelEndpointSupplier();
+        if (port != null && others != null) {
+            final SendChannelEndpointSupplier sessions = SessionPort.endpoints(port, waiter);
+            driver.sendChannelEndpointSupplier(
+                    (channel, status, context) -> {
+                        final boolean isSession =
+                                channel.channelUri().containsKey(CommonContext.INTERFACE_PARAM_NAME)
+                                        && channel.controlMode() == ControlMode.NONE
+                                        && !channel.isMulticast();
+                        return (isSession ? sessions : others)
+                                .newInstance(channel, status, context);
+                    });
+        }
     }
 
     static Archive.Context archive(final GroupContext ctx, final AgentInvoker driverInvoker) {
@@ -102,6 +133,10 @@ final class TransportContexts {
                         .replayChecksum(new FrameChecksum())
                         .lowStorageSpaceThreshold(DiskSpace.LEAST_FOR_ARCHIVE)
                         .controlTermBufferLength(64 << 10)
+                        .controlMtuLength(DriverSetup.DATAGRAM_LENGTH)
+                        .archiveClientContext(
+                                new AeronArchive.Context()
+                                        .controlMtuLength(DriverSetup.DATAGRAM_LENGTH))
                         .epochClock(ProcessClock.INSTANCE)
                         .conductorCycleThresholdNs(CYCLE_THRESHOLD_NS)
                         .errorHandler(

@@ -5,6 +5,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
+import io.berth.config.ResponsePorts;
 import io.berth.control.ControlChannel;
 import io.berth.metrics.HttpAddress;
 import io.berth.placement.state.ClusterSettings;
@@ -56,6 +57,7 @@ public record NodeConfiguration(
         BackupSettings backup,
         RestartMode restart,
         InetSocketAddress httpAddress,
+        ResponsePorts responsePorts,
         List<EntrySkip> skips,
         ClusterSettings cell) {
     public static final int DEFAULT_SESSIONS = 256;
@@ -151,6 +153,7 @@ public record NodeConfiguration(
                         backup,
                         RestartMode.read(properties),
                         HttpAddress.read(properties),
+                        ResponsePorts.read(properties),
                         SkipProperty.parse(properties.text(SkipProperty.KEY)),
                         ClusterConfiguration.read(properties, new SecureRandom()));
         checkOtherKeys(properties);

@@ -10,6 +10,7 @@ import io.aeron.cluster.RecordingLog;
 import io.berth.code.CodeStore;
 import io.berth.code.FileTrees;
 import io.berth.node.disk.ArchiveCatalog;
+import io.berth.transport.DriverSetup;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -256,6 +257,8 @@ public final class SnapshotBackup {
                     .wrap(buffer, recording.offset())
                     .startPosition(position)
                     .stopPosition(position)
+                    // The log is empty and all nodes restore it, so its frames can get shorter.
+                    .mtuLength(DriverSetup.DATAGRAM_LENGTH)
                     .stopTimestamp(time().toEpochMilli());
             ArchiveCatalog.addChecksum(buffer.byteArray(), recording.offset() - ENTRY_HEADER);
             return true;

@@ -64,7 +64,7 @@ class MemberNameResolverTest {
         assertSame(MemberNameResolver.class, context.driverContext().nameResolver().getClass());
         final ChannelUri pinned = ChannelUri.parse(context.consensusContext().egressChannel());
         assertEquals("0.0.0.0/0", pinned.get(CommonContext.INTERFACE_PARAM_NAME));
-        assertEquals("1408", pinned.get(CommonContext.MTU_LENGTH_PARAM_NAME));
+        assertEquals("1216", pinned.get(CommonContext.MTU_LENGTH_PARAM_NAME));
         assertEquals("500ms", pinned.get(CommonContext.LINGER_PARAM_NAME));
         assertNotNull(pinned.get(CommonContext.TERM_LENGTH_PARAM_NAME));
     }

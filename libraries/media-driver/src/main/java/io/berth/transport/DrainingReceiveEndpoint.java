@@ -12,6 +12,7 @@ import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.exceptions.AeronEvent;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
@@ -37,6 +38,12 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final AtomicCounter invalidPackets;
     private final NanoClock clock;
     private final StatusFilter statuses = new StatusFilter();
+    private final StalledPaths stalls;
+
+    /** Null unless this endpoint receives responses on a port that the driver chooses. */
+    private final Pinholes pinholes;
+
+    private long pinholesNs;
     private WatchedSocket socket;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
@@ -54,11 +61,18 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context,
             final SocketWaiter waiter,
-            final Predicate<InetAddress> sources) {
+            final Predicate<InetAddress> sources,
+            final Pinholes pinholes) {
         super(udpChannel, dispatcher, statusIndicator, context);
         this.waiter = waiter;
         this.sources = sources;
+        this.pinholes =
+                udpChannel.hasExplicitEndpoint() && udpChannel.remoteData().getPort() == 0
+                        ? pinholes
+                        : null;
+        stalls = new StalledPaths(line -> errorHandler.onError(new AeronEvent(line)));
         clock = context.receiverCachedNanoClock();
+        pinholesNs = clock.nanoTime();
         listener = waiter == null ? null : waiter.listener();
         invalidPackets = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
@@ -67,6 +81,9 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     @Override
     public void openDatagramChannel(final AtomicCounter statusIndicator) {
         super.openDatagramChannel(statusIndicator);
+        if (pinholes != null) {
+            pinholes.open(receiveDatagramChannel);
+        }
         if (waiter != null) {
             socket = waiter.add(receiveDatagramChannel);
         }
@@ -90,6 +107,9 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public void close() {
+        if (pinholes != null) {
+            pinholes.forget(receiveDatagramChannel);
+        }
         super.close();
         if (waiter != null) {
             waiter.release();
@@ -161,7 +181,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final InetSocketAddress srcAddress,
             final int transportIndex) {
         if (sources.test(srcAddress.getAddress())) {
-            super.onRttMeasurement(header, buffer, length, srcAddress, transportIndex);
+            onRoundTrip(header, buffer, length, srcAddress, transportIndex);
         }
         drain(buffer, transportIndex);
     }
@@ -175,6 +195,10 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int termOffset,
             final int window,
             final short flags) {
+        if (pinholes != null && clock.nanoTime() - pinholesNs >= Pinholes.RENEW_NS) {
+            pinholesNs = clock.nanoTime();
+            pinholes.open(receiveDatagramChannel);
+        }
         if (flags != 0
                 || !statuses.isNeedless(
                         sessionId,
@@ -185,6 +209,38 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             super.sendStatusMessage(
                     connections, sessionId, streamId, termId, termOffset, window, flags);
         }
+    }
+
+    @Override
+    public void sendNakMessage(
+            final ImageConnection[] connections,
+            final int sessionId,
+            final int streamId,
+            final int termId,
+            final int termOffset,
+            final int length) {
+        super.sendNakMessage(connections, sessionId, streamId, termId, termOffset, length);
+        stalls.onRequest(
+                connections,
+                Hashing.compoundKey(sessionId, streamId),
+                Hashing.compoundKey(termId, termOffset),
+                length,
+                clock.nanoTime());
+    }
+
+    private void onRoundTrip(
+            final RttMeasurementFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        PathProbe.echo(
+                buffer.byteBuffer(),
+                hasDestinationControl()
+                        ? destination(transportIndex).receiveDatagramChannel()
+                        : receiveDatagramChannel,
+                source);
+        super.onRttMeasurement(header, buffer, length, source, transportIndex);
     }
 
     private void tellOfData(final DataHeaderFlyweight header, final int length) {
@@ -242,7 +298,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                 super.onSetupMessage(setup, buffer, length, source, transportIndex);
                 return length;
             case HDR_TYPE_RTTM:
-                super.onRttMeasurement(roundTrip, buffer, length, source, transportIndex);
+                onRoundTrip(roundTrip, buffer, length, source, transportIndex);
                 return length;
             default:
                 return 0;

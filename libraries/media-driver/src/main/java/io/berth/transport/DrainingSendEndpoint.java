@@ -32,6 +32,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final NanoClock clock;
     private final HeartbeatFilter heartbeats = new HeartbeatFilter();
     private final Cork cork;
+    private final Pinholes pinholes;
     private final SendBurst burst;
     private final ResponseHandshake handshake;
     private DriverConductorProxy conductor;
@@ -51,7 +52,17 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context,
             final SocketWaiter waiter) {
+        this(channel, statusIndicator, context, waiter, null);
+    }
+
+    DrainingSendEndpoint(
+            final UdpChannel channel,
+            final AtomicCounter statusIndicator,
+            final MediaDriver.Context context,
+            final SocketWaiter waiter,
+            final Pinholes pinholes) {
         super(channel, statusIndicator, context);
+        this.pinholes = pinholes;
         this.waiter = waiter;
         clock = context.senderCachedNanoClock();
         burst = waiter == null ? null : new SendBurst(waiter, clock, context.countedErrorHandler());
@@ -66,6 +77,11 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     @Override
     public void registerForSend(final NetworkPublication publication) {
         super.registerForSend(publication);
+        if (pinholes != null
+                && connectAddress != null
+                && publication.streamId() == Pinholes.INGRESS_STREAM_ID) {
+            pinholes.onIngress(connectAddress);
+        }
         if (burst != null) {
             burst.onAdded(publication);
         }
@@ -87,7 +103,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
 
     @Override
     public void openDatagramChannel(final AtomicCounter statusIndicator) {
-        super.openDatagramChannel(statusIndicator);
+        openSocket(statusIndicator);
         if (waiter != null) {
             socket = waiter.add(receiveDatagramChannel);
             batching =
@@ -95,6 +111,10 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
                             ? null
                             : DatagramBatch.Socket.of(sendDatagramChannel);
         }
+    }
+
+    void openSocket(final AtomicCounter statusIndicator) {
+        super.openDatagramChannel(statusIndicator);
     }
 
     @Override
@@ -204,6 +224,18 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         if (conductor != null) {
             drain(buffer);
         }
+    }
+
+    @Override
+    public void onRttMeasurement(
+            final RttMeasurementFlyweight message,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source) {
+        if (udpChannel.isResponseControlMode()) {
+            PathProbe.echo(buffer.byteBuffer(), sendDatagramChannel, source);
+        }
+        super.onRttMeasurement(message, buffer, length, source);
     }
 
     private void drain(final UnsafeBuffer buffer) {

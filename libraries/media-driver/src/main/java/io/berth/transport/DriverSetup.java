@@ -11,6 +11,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.status.CountersReader;
 import org.agrona.nio.TransportPoller;
@@ -50,7 +51,20 @@ public final class DriverSetup {
     /** An iteration threshold at which Aeron always polls endpoints instead of selecting. */
     private static final String ALL_SOCKETS = Integer.toString(Integer.MAX_VALUE);
 
+    /** The longest datagram in bytes. With the headers of UDP and IPv6, it fits an MTU of 1,280. */
+    public static final int DATAGRAM_LENGTH = 1_216;
+
     private DriverSetup() {}
+
+    /**
+     * Sets the response ports of all drivers in this process (0 for ephemeral ones), and the log
+     * for problems of the network.
+     */
+    public static void forService(
+            final int firstPort, final int lastPort, final Consumer<String> log) {
+        DriverPorts.OF_PROCESS.useRange(firstPort, lastPort, log);
+        StalledPaths.logTo(line -> log.accept("warning: " + line));
+    }
 
     /**
      * Gives the clients that Aeron creates itself the driver timeout of {@link #newClientContext}.
@@ -83,6 +97,13 @@ public final class DriverSetup {
         askForAllSocketsAtOnce();
         final MediaDriver.Context driver =
                 new MediaDriver.Context().epochClock(ProcessClock.INSTANCE);
+        if (System.getProperty(Configuration.MTU_LENGTH_PROP_NAME) == null) {
+            driver.mtuLength(DATAGRAM_LENGTH);
+        }
+        if (driver.receiverWildcardPortRange() == null) {
+            driver.receiverPortManager(DriverPorts.OF_PROCESS);
+        }
+        final Pinholes pinholes = new Pinholes();
         if (System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
             driver.receiveChannelEndpointSupplier(
                     (channel, dispatcher, status, context) ->
@@ -92,14 +113,15 @@ public final class DriverSetup {
                                     status,
                                     context,
                                     waiter,
-                                    sources.of(channel)));
+                                    sources.of(channel),
+                                    pinholes));
         } else if (waiter != null) {
             waiter.blind();
         }
         if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
             driver.sendChannelEndpointSupplier(
                     (channel, status, context) ->
-                            new DrainingSendEndpoint(channel, status, context, waiter));
+                            new DrainingSendEndpoint(channel, status, context, waiter, pinholes));
         } else if (waiter != null) {
             waiter.blind();
         }

@@ -264,7 +264,7 @@ class DriverSetupTest {
                 final DataPacketDispatcher dispatcher,
                 final AtomicCounter status,
                 final MediaDriver.Context context) {
-            super(channel, dispatcher, status, context, waiter, source -> true);
+            super(channel, dispatcher, status, context, waiter, source -> true, null);
         }
 
         @Override

@@ -127,7 +127,7 @@ class DoctorTest {
                 "proc/sys/vm/dirty_background_ratio | 10 | write-back | WARNING | 10 %",
                 "proc/sys/net/core/rmem_max | 212992 | receive buffers | WARNING | 212992",
                 "proc/sys/net/core/wmem_max | 212992 | send buffers | WARNING | 212992",
-                "sys/class/net/eth0/mtu | 1400 | mtu | WARNING | eth0 1400",
+                "sys/class/net/eth0/mtu | 1200 | mtu | WARNING | eth0 1200",
                 "proc/77/comm | bash | clock sync | WARNING | no time synchronisation",
                 "proc/self/timerslack_ns | 5000000 | timer slack | WARNING | 5000.0 us",
                 "sys/devices/system/clocksource/clocksource0/current_clocksource | hpet | clock"

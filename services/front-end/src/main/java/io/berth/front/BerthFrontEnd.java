@@ -75,6 +75,8 @@ public final class BerthFrontEnd {
                 settings.ingress(),
                 key == null ? null : key.resolveSibling("front-end.nodes"),
                 log);
+        DriverSetup.forService(
+                settings.responsePorts().first(), settings.responsePorts().last(), log);
         final FrontEnd frontEnd;
         try {
             frontEnd = FrontEnd.start(settings, log);

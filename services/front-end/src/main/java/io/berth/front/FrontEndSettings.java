@@ -7,6 +7,7 @@ import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
+import io.berth.config.ResponsePorts;
 import io.berth.control.SelfRestart;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.access.RevokedKeys;
@@ -66,7 +67,8 @@ public record FrontEndSettings(
         FrontTlsSettings tls,
         WarmUpSettings warmUp,
         boolean pipelining,
-        TrustedProxies proxies) {
+        TrustedProxies proxies,
+        ResponsePorts responsePorts) {
     public static final String INGRESS = "berth.cluster.ingress";
     public static final String KEY = "berth.front.key";
     public static final String ACCESS = "berth.front.access";
@@ -158,7 +160,8 @@ public record FrontEndSettings(
                         WarmUpSettings.read(properties, Duration.ofSeconds(15)),
                         properties.choice(InvokeClientContext.PIPELINING, Switch.class, Switch.ON)
                                 == Switch.ON,
-                        proxies(properties));
+                        proxies(properties),
+                        ResponsePorts.read(properties));
         SelfRestart.isSupervised(properties); // makes its key known
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);

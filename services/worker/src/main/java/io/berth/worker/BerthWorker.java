@@ -119,6 +119,8 @@ public final class BerthWorker {
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, problem) -> log.accept(thread.getName() + " ended: " + problem));
         useTls(context.tls());
+        DriverSetup.forService(
+                context.responsePorts().first(), context.responsePorts().last(), log);
         final WorkerMonitor monitor = new WorkerMonitor(context.settings().name());
         try (History history = history(context, log);
                 NodeListWatch nodes = watchNodes(context, log);

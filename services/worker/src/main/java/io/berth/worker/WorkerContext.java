@@ -5,6 +5,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
+import io.berth.config.ResponsePorts;
 import io.berth.control.SelfRestart;
 import io.berth.metrics.HttpAddress;
 import io.berth.tls.TlsSettings;
@@ -58,6 +59,7 @@ public record WorkerContext(
         long pausesNs,
         int maxCallers,
         InetSocketAddress httpAddress,
+        ResponsePorts responsePorts,
         Path historyDir,
         Path functionLogDir,
         ProcessSettings processes,
@@ -138,6 +140,7 @@ public record WorkerContext(
                                 1,
                                 4_096),
                         HttpAddress.read(properties),
+                        ResponsePorts.read(properties),
                         history(properties),
                         logDir,
                         processes,
@@ -330,6 +333,7 @@ public record WorkerContext(
                 0,
                 1,
                 null,
+                ResponsePorts.EPHEMERAL,
                 null,
                 null,
                 null,

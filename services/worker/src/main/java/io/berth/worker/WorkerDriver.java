@@ -3,6 +3,7 @@ package io.berth.worker;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.client.transport.PayloadChannels;
 import io.berth.config.IngressEndpoints;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
@@ -54,6 +55,9 @@ final class WorkerDriver implements AutoCloseable {
                                     .useConductorAgentInvoker(true)
                                     .errorHandler(errorHandler)
                                     .subscriberErrorHandler(errorHandler));
+            aeron.addExclusivePublication(
+                    PayloadChannels.answerPlaceholder(context.endpoint().bound()),
+                    PayloadChannels.ANSWER_STREAM_ID);
         } catch (final RuntimeException problem) {
             CloseHelper.quietCloseAll(directory, waiter);
             throw WorkerStartException.missingResource(

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.berth.client.InvokeOptions;
 import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
+import io.berth.config.ResponsePorts;
 import io.berth.front.FrontEnd;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKeys;
@@ -322,7 +323,8 @@ class TlsTest {
                 FrontTlsSettings.OFF,
                 WarmUpSettings.OFF,
                 true,
-                TrustedProxies.NONE);
+                TrustedProxies.NONE,
+                ResponsePorts.EPHEMERAL);
     }
 
     private static void awaitMetrics(

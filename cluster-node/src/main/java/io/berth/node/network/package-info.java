@@ -1,0 +1,2 @@
+/** Tests of the network paths between hosts. */
+package io.berth.node.network;
