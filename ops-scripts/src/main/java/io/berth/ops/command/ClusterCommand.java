@@ -22,6 +22,7 @@ import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalEventStore;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.network.CheckNetworkCommand;
 import io.berth.text.PlainText;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Option;
 @Subcommands({
     ClusterStartCommand.class,
     ClusterCommand.StatusCommand.class,
+    CheckNetworkCommand.class,
     ClusterCommand.SnapshotCommand.class,
     ClusterCommand.RollingRestartCommand.class,
     ClusterCommand.SkipEntryCommand.class,

@@ -18,6 +18,7 @@ import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.local.LocalFrontEnds;
+import io.berth.ops.network.PortTable.Opening;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.storage.PrivateFiles;
 import io.berth.wire.Identity;
@@ -109,7 +110,7 @@ public final class FrontEndCommand {
                             "Lambda's API, web console, /metrics"),
                     new Opening(
                             "UDP",
-                            ephemeralPorts(),
+                            responsePorts(),
                             hosts(nodes) + ", workers",
                             "responses and results"));
             out.printf(

@@ -7,6 +7,7 @@ import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
+import io.berth.ops.network.PortTable.Opening;
 import io.berth.ops.setup.EventsInitCommand;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.wire.Identity;
@@ -135,7 +136,7 @@ public final class NodeCommand {
                                     + "-"
                                     + (self.port() + PORTS - 1)
                                     + ", "
-                                    + ephemeralPorts(),
+                                    + responsePorts(),
                             hosts(nodes),
                             "the Raft log"),
                     new Opening(

@@ -12,6 +12,7 @@ import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
+import io.berth.ops.network.PortTable.Opening;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.wire.Identity;
 import io.berth.wire.NodeProof;
@@ -142,7 +143,7 @@ public final class WorkerCommand {
                             "" + (self.port() + NodeProof.PORT_OFFSET),
                             hosts(nodes),
                             "logs, retries of calls"),
-                    new Opening("UDP", ephemeralPorts(), hosts(nodes), "responses of the nodes"));
+                    new Opening("UDP", responsePorts(), hosts(nodes), "responses of the nodes"));
             out.printf(
                     "%nAuthorise it on the operator's machine:%n  berth keys add %s %s --role worker --ingress %s%n",
                     quoted(worker), identity.publicKey(), quoted(ingress));

@@ -1,5 +1,6 @@
 package io.berth.ops.setup;
 
+import io.berth.config.ResponsePorts;
 import io.berth.events.member.EventStoreSettings;
 import io.berth.metrics.HttpAddress;
 import io.berth.node.member.MemberEndpoints;
@@ -9,6 +10,7 @@ import io.berth.ops.cli.Output;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.MemberSettings;
+import io.berth.ops.network.PortTable.Opening;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +77,8 @@ public final class EventsInitCommand extends SetUpCommand {
                 data == null ? null : data.toAbsolutePath().normalize(),
                 MemberSettings.directoryFor(node));
         final HostSettings ofNode = new HostSettings(nodeFile);
-        for (final String key : List.of("berth.cluster.sources", "berth.failover.profile")) {
+        for (final String key :
+                List.of("berth.cluster.sources", "berth.failover.profile", ResponsePorts.KEY)) {
             settings.set(key, null, ofNode.stored(key));
         }
         final HostAddress own = consensusAddress(members, node);
@@ -123,7 +126,7 @@ public final class EventsInitCommand extends SetUpCommand {
                         ports.get(0),
                         "nodes, workers, front ends, clients, operators",
                         "events, schedules and usage"),
-                new Opening("UDP", ephemeralPorts(), "nodes, workers", "responses and results"));
+                new Opening("UDP", responsePorts(), "nodes, workers", "responses and results"));
         out.printf("%nCheck the host:%n  berth doctor --config %s%n", quoted(file()));
         printStart(settings);
         out.printf(

@@ -1,6 +1,8 @@
 package io.berth.ops.setup;
 
 import io.berth.config.ConfigurationException;
+import io.berth.config.ProcessProperties;
+import io.berth.config.ResponsePorts;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.metrics.HttpAddress;
@@ -11,7 +13,8 @@ import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
-import io.berth.ops.output.TextTable;
+import io.berth.ops.network.PortTable;
+import io.berth.ops.network.PortTable.Opening;
 import io.berth.worker.WorkerStartException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -59,9 +62,6 @@ public abstract class SetUpCommand extends WritingCommand {
     protected boolean update;
 
     private final String kind;
-
-    /** A firewall rule that the host needs. */
-    public record Opening(String protocol, String ports, String from, String use) {}
 
     public SetUpCommand(final String kind) {
         this.kind = kind;
@@ -170,13 +170,16 @@ public abstract class SetUpCommand extends WritingCommand {
                             "monitoring",
                             "/metrics, /live, /ready; requires no key"));
         }
-        out.printf("%nOpen in this host's firewall, but not to the public:%n");
-        TextTable.of(all)
-                .column("PROTOCOL", Opening::protocol)
-                .column("PORTS", Opening::ports)
-                .column("FROM", Opening::from)
-                .column("FOR", Opening::use)
-                .print(out);
+        PortTable.print(out, all);
+    }
+
+    /**
+     * Returns the UDP ports on which the process receives responses. Call it once the settings are
+     * written.
+     */
+    protected final String responsePorts() {
+        final ResponsePorts ports = ResponsePorts.read(ProcessProperties.load(file()));
+        return ports.isEphemeral() ? ephemeralPorts() : ports.toString();
     }
 
     /** Returns the kernel's range of ephemeral ports. */
