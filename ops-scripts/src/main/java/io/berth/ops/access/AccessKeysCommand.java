@@ -148,13 +148,13 @@ public final class AccessKeysCommand {
                     stored.access().keys().stream().map(AccessKeysCommand::describe).toList();
             report.put("accessKeys", keys);
             TextTable.of(keys)
-                    .column("id", key -> key.get("id"))
-                    .column("tenant", key -> key.get("tenant"))
+                    .column("ID", key -> key.get("id"))
+                    .column("TENANT", key -> key.get("tenant"))
                     .column(
-                            "access",
+                            "ACCESS",
                             key -> (boolean) key.get("invokeOnly") ? "invoke only" : "full")
-                    .column("created", key -> key.get("created"))
-                    .column("expires", key -> Objects.toString(key.get("expires"), "never"))
+                    .column("CREATED", key -> key.get("created"))
+                    .column("EXPIRES", key -> Objects.toString(key.get("expires"), "never"))
                     .print(out);
             confirm(stored.revision());
         }

@@ -81,8 +81,8 @@ public final class DomainsCommand {
             final Map<String, String> hosts = new TreeMap<>(stored.access().hosts());
             report.put("hosts", hosts);
             TextTable.of(List.copyOf(hosts.keySet()))
-                    .column("host", host -> host)
-                    .column("tenant", hosts::get)
+                    .column("HOST", host -> host)
+                    .column("TENANT", hosts::get)
                     .print(out);
             confirm(stored.revision());
         }

@@ -61,8 +61,8 @@ public final class AccessCatalog {
     public long add(final List<SharedKey> sealed) throws IOException {
         return change(
                 sealed.size() == 1
-                        ? "add access key " + sealed.get(0)
-                        : "add " + sealed.size() + " access keys",
+                        ? "add-access-key:" + sealed.get(0).id() + ':' + sealed.get(0).tenant()
+                        : "add-access-keys:" + sealed.size(),
                 draft -> {
                     for (final SharedKey key : sealed) {
                         if (draft.keys().contains(key)) {
@@ -82,7 +82,7 @@ public final class AccessCatalog {
 
     public long revoke(final String id) throws IOException {
         return change(
-                "revoke access key " + id,
+                "revoke-access-key:" + id,
                 draft -> {
                     final SharedKey key =
                             find(draft, id)
@@ -104,7 +104,7 @@ public final class AccessCatalog {
     /** Assigns a normalised host or wildcard, unless another tenant has it. */
     public long assign(final String host, final String tenant) throws IOException {
         return change(
-                "assign host " + host + " to " + tenant,
+                "assign-host:" + host + ':' + tenant,
                 draft -> {
                     final String other = draft.hosts().put(host, tenant);
                     if (other != null && !other.equals(tenant)) {
@@ -119,7 +119,7 @@ public final class AccessCatalog {
 
     public long remove(final String host) throws IOException {
         return change(
-                "remove host " + host,
+                "remove-host:" + host,
                 draft -> {
                     if (draft.hosts().remove(host) == null) {
                         throw new Failure(host + " is not assigned: see 'berth domains list'");
