@@ -142,7 +142,7 @@ public final class ControlChannel {
                 return open(client, request, body, limitMs);
             } catch (final IOException failure) {
                 final IOException explained = client.explain(failure);
-                if (!tls.fallsBackAfter(explained)) {
+                if (!tls.fallsBackAfter(explained, address())) {
                     throw explained;
                 }
                 plainUntilNs = System.nanoTime() + PLAIN_NS;

@@ -113,7 +113,7 @@ public final class WorkerControlClient {
                         .proxy(HttpClient.Builder.NO_PROXY);
         // With TLS, the timeout also covers a handshake, for which a worker may have to load Netty.
         return secure.isEmpty()
-                ? builder.connectTimeout(CONNECT).build()
+                ? builder.sslContext(NoTls.context()).connectTimeout(CONNECT).build()
                 : builder.connectTimeout(HANDSHAKE).sslContext(secure.get().context()).build();
     }
 
@@ -150,7 +150,7 @@ public final class WorkerControlClient {
                 secure != null && isBroken(problem)
                         ? secure.explain((IOException) problem)
                         : problem;
-        if (secure != null && tls.fallsBackAfter(cause)) {
+        if (secure != null && tls.fallsBackAfter(cause, address)) {
             attempt(null, true);
         } else if (isFirst && isBroken(cause)) {
             // Retry once: a pooled connection may just have been closed.

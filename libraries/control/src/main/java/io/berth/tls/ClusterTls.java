@@ -41,10 +41,19 @@ public final class ClusterTls {
 
     private final TlsSettings settings;
 
+    /** The variable names no cluster, and must not lock the user out of a plain local one. */
+    private final boolean isOfVariable;
+
     /** Null until the CA's file has been read. */
     private volatile byte[] fingerprint;
 
     private ClusterTls(final TlsSettings settings, final byte[] fingerprint) {
+        this(settings, fingerprint, false);
+    }
+
+    private ClusterTls(
+            final TlsSettings settings, final byte[] fingerprint, final boolean isOfVariable) {
+        this.isOfVariable = isOfVariable;
         this.settings = settings;
         this.fingerprint = fingerprint;
     }
@@ -72,8 +81,11 @@ public final class ClusterTls {
     /** Applies a service's settings to the channels that a command creates for that cluster. */
     public static void use(final String ingress, final TlsSettings settings) {
         final ClusterTls tls = settings.isOn() ? new ClusterTls(settings, null) : null;
-        IngressEndpoints.addresses(ingress)
-                .forEach(address -> GIVEN.compute(address, (same, previous) -> tls));
+        for (final String address : IngressEndpoints.addresses(ingress)) {
+            final ClusterTls previous =
+                    tls == null ? GIVEN.remove(address) : GIVEN.put(address, tls);
+            LEARNED.values().removeIf(learned -> learned == previous);
+        }
     }
 
     /**
@@ -125,13 +137,7 @@ public final class ClusterTls {
         if (ofVariable == null) {
             return PLAIN;
         }
-        // The variable names no cluster, and must not lock the user out of a plain local one.
-        final boolean isLocal = addresses.stream().allMatch(ClusterTls::isLoopback);
-        return new ClusterTls(
-                new TlsSettings(
-                        isLocal ? TlsSettings.Mode.OPTIONAL : TlsSettings.Mode.REQUIRED,
-                        ofVariable),
-                null);
+        return new ClusterTls(new TlsSettings(TlsSettings.Mode.REQUIRED, ofVariable), null, true);
     }
 
     private static ClusterTls saved(final Path file) {
@@ -162,7 +168,7 @@ public final class ClusterTls {
      * Notes that these addresses belong to the same cluster, so that {@link #of} finds it by them.
      */
     public void extendTo(final Collection<String> addresses) {
-        if (isOn() && this != ofProcess) {
+        if (isOn() && this != ofProcess && !isOfVariable) {
             addresses.forEach(address -> LEARNED.put(address, this));
         }
     }
@@ -182,8 +188,8 @@ public final class ClusterTls {
     }
 
     /** Whether to repeat a request in clear text after this result of {@link TlsClient#explain}. */
-    public boolean fallsBackAfter(final Throwable failure) {
-        return !settings.isRequired()
+    public boolean fallsBackAfter(final Throwable failure, final String address) {
+        return (!settings.isRequired() || isOfVariable && isLoopback(address))
                 && failure instanceof TlsMismatch mismatch
                 && mismatch.isServerPlain();
     }
