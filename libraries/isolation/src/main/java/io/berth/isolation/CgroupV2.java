@@ -194,7 +194,8 @@ final class CgroupV2 extends Cgroup implements FairGroups.Kernel {
     public void limitMemory(final long bytes) throws IOException {
         KernelFiles.write(directory.resolve("memory.max"), Math.max(0, bytes - formerBytes));
         KernelFiles.writeIfThere(directory.resolve("memory.swap.max"), 0);
-        KernelFiles.writeIfThere(directory.resolve("memory.oom.group"), 1);
+        // memory.oom.group stays off, so that a handler survives a child that the kernel kills.
+
         weigh(directory, bytes);
     }
 

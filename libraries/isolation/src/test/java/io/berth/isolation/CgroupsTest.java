@@ -69,7 +69,7 @@ class CgroupsTest {
                         UNIT + "all/tenant-1/",
                         "cgroup.subtree_control cpu.weight function-2/cgroup.subtree_control function-2/cpu.weight"));
         assertEquals(
-                List.of("268435456", "0", "1", "64", "1024", "1", "0"),
+                List.of("268435456", "0", "", "64", "1024", "1", "0"),
                 get(
                         GUEST,
                         "memory.max memory.swap.max memory.oom.group cpu.weight pids.max cgroup.freeze cgroup.procs"));
