@@ -28,6 +28,7 @@ final class DiskWatch implements AutoCloseable {
     private static final long MAX_INTERVAL_MS = 5_000;
 
     private final File disk;
+    private final String name;
     private final long reserveBytes;
     private final Consumer<String> warnings;
     private final Map<Guest, Tmp> guests = new ConcurrentHashMap<>();
@@ -42,7 +43,11 @@ final class DiskWatch implements AutoCloseable {
 
     private record Tmp(String tenant, String function, File root) {}
 
-    DiskWatch(final Path directory, final Consumer<String> warnings) {
+    /**
+     * @param name what warnings call the directory.
+     */
+    DiskWatch(final Path directory, final String name, final Consumer<String> warnings) {
+        this.name = name;
         this.warnings = warnings;
         disk = directory.toFile();
         reserveBytes = Math.min(MAX_RESERVE_BYTES, disk.getTotalSpace() / 10);
@@ -64,6 +69,10 @@ final class DiskWatch implements AutoCloseable {
     void rename(final Guest guest, final GuestSpec spec) {
         guests.computeIfPresent(
                 guest, (same, tmp) -> new Tmp(spec.tenant(), spec.function(), tmp.root()));
+    }
+
+    String shortage() {
+        return "the disk of " + name + " is nearly full";
     }
 
     private long spareBytes() {
@@ -97,8 +106,9 @@ final class DiskWatch implements AutoCloseable {
         }
         if (fullest != null) {
             warnings.accept(
-                    "the disk of berth.worker.sandbox.dir is nearly full: killing a sandbox of %s/%s, which has %d MB in /tmp"
+                    "%s: killing a sandbox of %s/%s, which has %d MB in /tmp"
                             .formatted(
+                                    shortage(),
                                     fullest.getValue().tenant(),
                                     fullest.getValue().function(),
                                     mostBytes >> 20));

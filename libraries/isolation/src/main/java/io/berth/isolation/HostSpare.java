@@ -126,11 +126,8 @@ final class HostSpare implements Spare {
         final GuestSpec shown = blank.withFiles(share.resolve("var/task"), share.resolve("opt"));
         return "exec "
                 + Programs.line(
-                        List.of(
-                                Programs.require("unshare", "util-linux"),
-                                "--mount",
-                                "--propagation",
-                                "slave",
+                        Programs.with(
+                                Programs.ownMounts(),
                                 Programs.SHELL,
                                 "-ec",
                                 PREPARE.formatted(
@@ -153,12 +150,7 @@ final class HostSpare implements Spare {
     }
 
     private List<String> helperCommand() throws IOException {
-        final List<String> command = new ArrayList<>();
-        command.add(Programs.require("nsenter", "util-linux"));
-        command.addAll(List.of("--target", Long.toString(guest.pid()), "--mount"));
-        if (!GuestUser.WORKER_IS_ROOT) {
-            command.addAll(List.of("--user", "--preserve-credentials"));
-        }
+        final List<String> command = new ArrayList<>(Programs.mountsOf(guest.pid()));
         command.addAll(List.of(Programs.require("perl", "perl-base"), "-e", HELPER));
         command.addAll(CALLS);
         command.add(share.toString());

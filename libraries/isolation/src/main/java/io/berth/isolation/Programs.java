@@ -173,4 +173,22 @@ final class Programs {
     static String line(final List<String> words) {
         return words.stream().map(Programs::quote).collect(Collectors.joining(" "));
     }
+
+    /** Returns the command prefix for a mount namespace whose mounts the host does not see. */
+    static List<String> ownMounts() throws IOException {
+        return List.of(require("unshare", "util-linux"), "--mount", "--propagation", "slave");
+    }
+
+    /**
+     * Returns the command prefix that may mount in the namespace of a guest's outermost process.
+     */
+    static List<String> mountsOf(final long pid) throws IOException {
+        final List<String> enter =
+                List.of(
+                        require("nsenter", "util-linux"),
+                        "--target",
+                        Long.toString(pid),
+                        "--mount");
+        return GuestUser.WORKER_IS_ROOT ? enter : with(enter, "--user", "--preserve-credentials");
+    }
 }

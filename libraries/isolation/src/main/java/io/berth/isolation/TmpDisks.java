@@ -15,11 +15,13 @@ import java.util.function.Consumer;
  */
 final class TmpDisks implements AutoCloseable {
     private static final String NAME = "sandbox /tmp";
+    private static final Protection ON_DISK =
+            new Protection(NAME, "on disk, with the size of EphemeralStorage", "");
     private static final String IN_MEMORY =
             "in memory and limited to half of a function's memory, since ";
 
     /** The images, or null if no guest can have a disk. */
-    private final TmpImages images;
+    private final TmpSource images;
 
     private final DiskWatch watch;
     private final Protection protection;
@@ -28,7 +30,7 @@ final class TmpDisks implements AutoCloseable {
     private final AtomicBoolean hasWarnedOfMount = new AtomicBoolean();
 
     private TmpDisks(
-            final TmpImages images,
+            final TmpSource images,
             final DiskWatch watch,
             final Protection protection,
             final Consumer<String> warnings) {
@@ -45,9 +47,7 @@ final class TmpDisks implements AutoCloseable {
             return none("a directory without a size limit", "use bubblewrap or runc");
         }
         if (!GuestUser.WORKER_IS_ROOT) {
-            return none(
-                    IN_MEMORY + "only root can mount a disk image",
-                    "if functions need their EphemeralStorage, run the worker as root (docs/operate/isolation.md)");
+            return openService(workspace, warnings);
         }
         try {
             if (Files.getFileStore(workspace).type().equals("tmpfs")) {
@@ -57,13 +57,27 @@ final class TmpDisks implements AutoCloseable {
             }
             return new TmpDisks(
                     new TmpImages(workspace.resolve("images")),
-                    new DiskWatch(workspace, warnings),
-                    new Protection(NAME, "on disk, with the size of EphemeralStorage", ""),
+                    new DiskWatch(workspace, "berth.worker.sandbox.dir", warnings),
+                    ON_DISK,
                     warnings);
         } catch (final IOException failed) {
             return none(
                     IN_MEMORY + "no disk image can be mounted: " + failed.getMessage(),
                     "install e2fsprogs, and give the worker access to loop devices");
+        }
+    }
+
+    private static TmpDisks openService(final Path workspace, final Consumer<String> warnings) {
+        try {
+            return new TmpDisks(
+                    new TmpService(workspace),
+                    new DiskWatch(TmpService.DIRECTORY, TmpService.DIRECTORY.toString(), warnings),
+                    ON_DISK,
+                    warnings);
+        } catch (final IOException failed) {
+            return none(
+                    IN_MEMORY + "no disk image can be mounted: " + failed.getMessage(),
+                    "run the worker as berth-worker.service, which starts berth-tmp.service (docs/operate/isolation.md)");
         }
     }
 
@@ -81,10 +95,12 @@ final class TmpDisks implements AutoCloseable {
     }
 
     /** Extends the command prefix of a guest's shell, so that the shell can mount a disk. */
-    List<String> wrap(final List<String> wrapper) {
+    List<String> wrap(final List<String> wrapper) throws IOException {
+        // The wrapper comes first, because it enters the user namespace of a worker that is not
+        // root.
         return images == null
                 ? wrapper
-                : Programs.with(images.ownMounts(), wrapper.toArray(String[]::new));
+                : Programs.with(wrapper, Programs.ownMounts().toArray(String[]::new));
     }
 
     /** Extends the setup commands of that shell to mount a disk of the default size meanwhile. */
@@ -110,7 +126,7 @@ final class TmpDisks implements AutoCloseable {
         final Path mountPoint = mountPoint(directory);
         if (!watch.hasRoom()) {
             TmpImages.remove(mountPoint);
-            warnOnce(hasWarnedOfSpace, "the disk of berth.worker.sandbox.dir is nearly full");
+            warnOnce(hasWarnedOfSpace, watch.shortage());
             return;
         }
         final File mounted = new File("/proc/" + pid + "/root" + mountPoint);
@@ -118,7 +134,11 @@ final class TmpDisks implements AutoCloseable {
                 || device(mounted.toPath()).equals(device(mountPoint))) {
             TmpImages.remove(mountPoint);
             try {
-                images.mount(spec.tmpMb(), Files.createDirectory(mountPoint), pid);
+                images.prepare(spec.tmpMb());
+                final String script =
+                        images.mountScript(spec.tmpMb(), Files.createDirectory(mountPoint));
+                Programs.run(
+                        Programs.with(Programs.mountsOf(pid), Programs.SHELL, "-c", script), "");
             } catch (final IOException failed) {
                 TmpImages.remove(mountPoint);
                 warnOnce(

@@ -4,18 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
  * Empty ext4 file systems in sparse files, one for each size of /tmp. A guest gets a copy, which is
  * much quicker than formatting. Needs root. Thread safe.
  */
-final class TmpImages {
+final class TmpImages implements TmpSource {
     /** Bounds the images that are kept, each of which takes some hundred kilobytes. */
     private static final int MAX_IMAGES = 32;
 
-    /** A journal is useless for data that ends with its sandbox. */
+    /** A journal is useless for data that ends with its sandbox. Keep tmp-service.pl the same. */
     private static final String FORMAT =
             """
             umask 077
@@ -40,8 +39,6 @@ final class TmpImages {
 
     private final Path directory;
     private final String mke2fs = Programs.require("mke2fs", "e2fsprogs");
-    private final String unshare = Programs.require("unshare", "util-linux");
-    private final String nsenter = Programs.require("nsenter", "util-linux");
 
     /** The sizes other than the default, least recently used first. Guarded by this. */
     private final Set<Integer> sizes = new LinkedHashSet<>();
@@ -51,16 +48,12 @@ final class TmpImages {
      */
     TmpImages(final Path directory) throws IOException {
         this.directory = directory;
-        format(GuestSpec.DEFAULT_TMP_MB);
-    }
-
-    /** Returns the command prefix for a mount namespace whose mounts the host does not see. */
-    List<String> ownMounts() {
-        return List.of(unshare, "--mount", "--propagation", "slave");
+        prepare(GuestSpec.DEFAULT_TMP_MB);
     }
 
     /** Returns a command that copies an existing image next to the mount point, and mounts it. */
-    String mountScript(final int megabytes, final Path mountPoint) {
+    @Override
+    public String mountScript(final int megabytes, final Path mountPoint) {
         return "cp --sparse=always %1$s %2$s && %3$s %2$s %4$s"
                 .formatted(
                         Programs.quote(image(megabytes)),
@@ -69,28 +62,14 @@ final class TmpImages {
                         Programs.quote(mountPoint));
     }
 
-    /** Mounts an empty file system in the mount namespace of a process. */
-    void mount(final int megabytes, final Path mountPoint, final long pid) throws IOException {
-        format(megabytes);
-        Programs.run(
-                List.of(
-                        nsenter,
-                        "--target",
-                        Long.toString(pid),
-                        "--mount",
-                        Programs.SHELL,
-                        "-c",
-                        mountScript(megabytes, mountPoint)),
-                "");
-    }
-
     /** Removes a mount point, which also unmounts it in every other namespace, and its image. */
     static void remove(final Path mountPoint) throws IOException {
         Files.deleteIfExists(mountPoint);
         Files.deleteIfExists(copyFor(mountPoint));
     }
 
-    private synchronized void format(final int megabytes) throws IOException {
+    @Override
+    public synchronized void prepare(final int megabytes) throws IOException {
         if (megabytes != GuestSpec.DEFAULT_TMP_MB) {
             sizes.remove(megabytes);
             sizes.add(megabytes);
@@ -109,13 +88,19 @@ final class TmpImages {
                             Programs.quote(mke2fs),
                             MOUNT,
                             Programs.quote(image(megabytes)));
-            Programs.run(Programs.with(ownMounts(), Programs.SHELL, "-ec", script), "");
+            Programs.run(Programs.with(Programs.ownMounts(), Programs.SHELL, "-ec", script), "");
         }
     }
 
-    /** Adds the inode tables, the 2% (at most 16 MB) that ext4 holds back, and other metadata. */
+    /**
+     * Adds the inode tables, other metadata, and what ext4 holds back: 2% up to 16 MB, but on some
+     * kernels at least 0.4%.
+     */
     private static int withOverhead(final int megabytes) {
-        return megabytes + megabytes / 62 + Math.min(16, megabytes / 45) + 2;
+        return megabytes
+                + megabytes / 62
+                + Math.max(Math.min(16, megabytes / 45), megabytes / 250)
+                + 2;
     }
 
     private Path image(final int megabytes) {

@@ -27,6 +27,14 @@ class OrdinaryUserTest {
             main(directory.toString(), kind.name());
             return;
         }
+        Programs.run(asNobody(directory, OrdinaryUserTest.class, kind.name()), "");
+    }
+
+    /**
+     * Returns the command that runs a class as nobody, with the directory as its first argument.
+     */
+    static List<String> asNobody(final Path directory, final Class<?> main, final String argument)
+            throws IOException {
         // The user can't read root's own.
         final List<String> copies = new ArrayList<>();
         for (final String entry : System.getProperty("java.class.path").split(":")) {
@@ -50,12 +58,8 @@ class OrdinaryUserTest {
                                 "--clear-groups",
                                 "--no-new-privs"));
         command.addAll(
-                Scripts.java(
-                        String.join(":", copies),
-                        OrdinaryUserTest.class,
-                        directory.toString(),
-                        kind.name()));
-        Programs.run(command, "");
+                Scripts.java(String.join(":", copies), main, directory.toString(), argument));
+        return command;
     }
 
     public static void main(final String... arguments) throws IOException {
