@@ -56,9 +56,21 @@
             <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>src/build/Gzip.java ${project.version} target/deb src/deb/changelog src/deb/berth.1</commandlineArgs>
             </configuration>
-            <executions><execution><phase>prepare-package</phase><goals><goal>exec</goal></goals></execution></executions>
+            <executions>
+              <execution>
+                <id>gzip</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
+                <configuration>
+                  <commandlineArgs>src/build/Gzip.java ${project.version} target/deb src/deb/changelog src/deb/berth.1</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>linux-jars</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
+                <configuration>
+                  <commandlineArgs>src/build/LinuxJars.java target/deb/lib %classpath lz4-java snappy-java zstd-jni</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>org.vafer</groupId><artifactId>jdeb</artifactId>
@@ -70,7 +82,13 @@
                 <data>
                   <type>archive</type><src>${project.basedir}/../target/berth-${project.version}.tar.gz</src>
                   <includes>*/lib/*.jar</includes>
+                  <excludes>*/lib/lz4-java-*,*/lib/snappy-java-*,*/lib/zstd-jni-*</excludes>
                   <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/berth</prefix><filemode>644</filemode></mapper>
+                </data>
+                <data>
+                  <!-- The excluded jars, with native libraries only for Linux. The archive also serves other systems. -->
+                  <type>directory</type><src>${project.build.directory}/deb/lib</src>
+                  <mapper><type>perm</type><prefix>/usr/share/berth/lib</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>
                   <type>directory</type><src>${berth.dist}</src>

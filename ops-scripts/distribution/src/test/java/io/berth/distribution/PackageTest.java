@@ -3,12 +3,17 @@ package io.berth.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +36,7 @@ class PackageTest {
         Installation.assumePrograms("systemd-analyze");
         try (Installation host = new Installation(directory)) {
             final String verify =
-                    "systemd-analyze verify --root=\"$PWD\" --recursive-errors=no lib/systemd/system/berth-node.service lib/systemd/system/berth-worker.service lib/systemd/system/berth-front-end.service lib/systemd/system/berth-events.service";
+                    "systemd-analyze verify --root=\"$PWD\" --recursive-errors=no lib/systemd/system/berth*";
             assertEquals("", host.type(0, verify));
             Files.delete(directory.resolve("usr/bin/berth-service"));
             assertTrue(host.type(1, verify).contains("berth-service"));
@@ -69,6 +74,41 @@ class PackageTest {
                             + " client/README.md sbe-schemas/README.md services/worker/README.md"
                             + " examples/README.md && test -x examples/shell/bootstrap");
         }
+    }
+
+    @Test
+    void shouldHaveTheNativeLibrariesOfEveryLinuxArchitectureAndNoOthers() throws Exception {
+        new Installation(directory).close();
+        final File[] packaged = directory.resolve("usr/share/berth/lib").toFile().listFiles();
+        final Set<String> expected =
+                entries(
+                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                                .map(File::new)
+                                .filter(jar -> jar.getName().matches("(lz4|snappy|zstd|rocksdb).*"))
+                                .toArray(File[]::new));
+        assertTrue(expected.removeIf(PackageTest::isForeignLibrary));
+
+        final Set<String> found = entries(packaged);
+
+        assertEquals(List.of(), found.stream().filter(PackageTest::isForeignLibrary).toList());
+        assertEquals(List.of(), expected.stream().filter(name -> !found.contains(name)).toList());
+    }
+
+    private static boolean isForeignLibrary(final String name) {
+        return name.matches(".*\\.(a|dll|dylib|jnilib|so)")
+                && !name.matches("(?i).*(epoll|linux(?!/android)).*");
+    }
+
+    private static Set<String> entries(final File[] jars) throws IOException {
+        final Set<String> names = new HashSet<>();
+        for (final File jar : jars) {
+            try (ZipFile zip = new ZipFile(jar)) {
+                zip.stream()
+                        .filter(entry -> !entry.isDirectory())
+                        .forEach(entry -> names.add(entry.getName()));
+            }
+        }
+        return names;
     }
 
     @Test
