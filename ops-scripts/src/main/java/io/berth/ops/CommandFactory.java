@@ -1,6 +1,7 @@
 package io.berth.ops;
 
 import io.berth.ops.cli.Output;
+import io.berth.ops.cli.RunsCommands;
 import io.berth.ops.cli.WritingCommand;
 import picocli.CommandLine;
 
@@ -19,6 +20,9 @@ final class CommandFactory implements CommandLine.IFactory {
         final K made = defaults.create(type);
         if (made instanceof WritingCommand command) {
             command.writeTo(output);
+        }
+        if (made instanceof RunsCommands command) {
+            command.runWith(BerthCommand::execute);
         }
         return made;
     }

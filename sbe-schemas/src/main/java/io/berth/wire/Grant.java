@@ -17,6 +17,8 @@ public record Grant(
     /** Stands for all present and future tenants. Nodes below feature level 4 may not know it. */
     public static final String ALL_TENANTS = "/all";
 
+    public static final int ALL_TENANTS_LEVEL = 4;
+
     private static final int MAX_TENANT_BYTES = 512;
 
     /**

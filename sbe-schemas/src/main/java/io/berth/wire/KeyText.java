@@ -5,20 +5,20 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /** Formats a key as one word: a prefix for its kind, then its bytes and checksum in Base64. */
-final class KeyText {
+public final class KeyText {
     static final String PUBLIC = "berth-public-";
     static final String PRIVATE = "berth-private-";
 
     private KeyText() {}
 
-    static String format(final String prefix, final byte[] key) {
+    public static String format(final String prefix, final byte[] key) {
         final ByteBuffer checked = ByteBuffer.allocate(key.length + Integer.BYTES);
         checked.put(key).putInt((int) new Crc32c().compute(key));
         return prefix + Base64.getUrlEncoder().withoutPadding().encodeToString(checked.array());
     }
 
     /** Strips the quotes and white space that pasting may add around a key. */
-    static String bare(final String text) {
+    public static String bare(final String text) {
         int from = 0;
         int to = text.length();
         while (from < to && isWrapping(text.charAt(from))) {
@@ -35,7 +35,7 @@ final class KeyText {
     }
 
     /** Decodes a key and verifies its checksum. {@code word} must start with the prefix. */
-    static byte[] parse(final String prefix, final String word, final int length) {
+    public static byte[] parse(final String prefix, final String word, final int length) {
         try {
             final byte[] key =
                     Arrays.copyOf(

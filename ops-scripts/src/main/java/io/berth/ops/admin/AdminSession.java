@@ -141,6 +141,14 @@ public class AdminSession implements Admin, AutoCloseable {
         }
     }
 
+    /** Throws if the cluster's feature level is below the one that a feature needs. */
+    public void requireLevel(final int level, final String feature) {
+        if (asking("get the status", client::featureLevel) < level) {
+            throw new Failure(
+                    feature + " needs feature level " + level + ": see berth cluster status");
+        }
+    }
+
     public FunctionVersions versions(final String tenant, final String name) {
         final FunctionVersions read =
                 asking("list versions", () -> client.versions().read(tenant, name));

@@ -3,22 +3,26 @@ package io.berth.ops.cli;
 import io.berth.config.SettingsFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.ops.local.PropertiesFile;
+import io.berth.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The named clusters in {@code ~/.config/berth/cells}, as lines of {@code name = host:port,…}. */
-final class ClustersFile {
+public final class ClustersFile {
     private static final String DEFAULT = "default";
+    private static final String DOMAINS = "domains";
     private static final String FORM =
             "each line must be NAME = HOST:PORT,HOST:PORT or default = NAME";
 
     private final Path file;
 
-    ClustersFile(final Map<String, String> environment) {
+    public ClustersFile(final Map<String, String> environment) {
         final String config = environment.getOrDefault("XDG_CONFIG_HOME", "");
         final String home = environment.getOrDefault("HOME", "");
         final Path base =
@@ -59,6 +63,47 @@ final class ClustersFile {
                                                     + String.join(", ", cells.keySet())));
         }
         return cells.containsKey(value) ? address(value, cells.get(value)) : address(name, value);
+    }
+
+    /**
+     * Adds or updates a cluster, and returns whether commands choose it by default. A cluster that
+     * they chose before stays their choice.
+     *
+     * @param domain its domain as {@code --domain} takes it, or an empty string.
+     */
+    public boolean put(final String name, final String ingress, final String domain)
+            throws IOException {
+        final Map<String, String> cells = read();
+        final Map<String, String> added = new TreeMap<>(Map.of(name, ingress));
+        if (cells.size() == 1 && !cells.containsKey(name) && !cells.containsKey(DEFAULT)) {
+            added.put(DEFAULT, cells.keySet().iterator().next());
+        }
+        PrivateFiles.createDirectory(file.getParent());
+        PropertiesFile.update(PrivateFiles.createFile(file, "rw-------"), added);
+        PropertiesFile.update(
+                PrivateFiles.createFile(file.resolveSibling(DOMAINS), "rw-------"),
+                Map.of(name, domain));
+        return read().size() == 1 || name.equals(cells.get(DEFAULT));
+    }
+
+    /**
+     * Returns the domain that {@link #put} has stored for the cluster at these addresses, or an
+     * empty string.
+     */
+    String domainOf(final String ingress) {
+        final Path domains = file.resolveSibling(DOMAINS);
+        try {
+            return PropertiesFile.read(domains).entrySet().stream()
+                    .filter(
+                            one ->
+                                    read().containsKey(one.getKey())
+                                            && named(one.getKey()).ingress().equals(ingress))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse("");
+        } catch (final IOException ex) {
+            throw new UserError("cannot read " + domains + ": " + Errors.reason(ex), ex);
+        }
     }
 
     private ClusterAddress address(final String name, final String value) {

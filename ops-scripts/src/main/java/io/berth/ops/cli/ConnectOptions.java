@@ -171,6 +171,14 @@ public class ConnectOptions {
                 : address.ingress() + " (" + address.origin() + ")";
     }
 
+    /**
+     * Returns the domain that {@code berth join} has stored for a remote cluster, or an empty
+     * string.
+     */
+    String domain() {
+        return isLocal() ? "" : new ClustersFile(environment).domainOf(address.ingress());
+    }
+
     public AdminSession connect() {
         return AdminSession.connect(handle(), timeout);
     }

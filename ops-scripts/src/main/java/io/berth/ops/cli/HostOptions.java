@@ -16,7 +16,7 @@ public final class HostOptions {
             names = "--domain",
             paramLabel = "DOMAIN",
             description =
-                    "The front ends' berth.front.domain, to print URLs for a remote cluster. It may have a scheme and a port (default: the variable BERTH_DOMAIN, or localhost).")
+                    "The front ends' berth.front.domain, to print URLs for a remote cluster. It may have a scheme and a port (default: the variable BERTH_DOMAIN, a joined cluster's, or localhost).")
     private String domain;
 
     /** Returns the URL of the host with this label, with a trailing slash. */
@@ -35,7 +35,7 @@ public final class HostOptions {
      */
     public void check(final ConnectOptions connection, final Output output) {
         base(connection);
-        if (given().isEmpty() && !connection.isLocal()) {
+        if (given(connection).isEmpty() && !connection.isLocal()) {
             output.tell(
                     "warning: the URLs of hosts assume a front end at localhost:"
                             + FrontEndSettings.DEFAULT_PORT
@@ -43,12 +43,15 @@ public final class HostOptions {
         }
     }
 
-    private String given() {
-        return (domain == null ? System.getenv().getOrDefault("BERTH_DOMAIN", "") : domain).strip();
+    private String given(final ConnectOptions connection) {
+        final String typed =
+                (domain == null ? System.getenv().getOrDefault("BERTH_DOMAIN", "") : domain)
+                        .strip();
+        return typed.isEmpty() ? connection.domain() : typed;
     }
 
     private URI base(final ConnectOptions connection) {
-        final String given = given();
+        final String given = given(connection);
         if (given.isEmpty()) {
             final URI local = localFrontEnd(connection);
             return URI.create(

@@ -108,6 +108,9 @@ final class KeyPairCommands {
         @Override
         final Map<String, ?> ask(final AdminSession cell) {
             final boolean isRequired = cell.listKeys().list().isRequired();
+            if (order().tenants().lines().anyMatch(Grant.ALL_TENANTS::equals)) {
+                cell.requireLevel(Grant.ALL_TENANTS_LEVEL, "--all-tenants");
+            }
             cell.changeKeys(order());
             out.println(outcome());
             if (!isRequired) {
@@ -146,7 +149,16 @@ final class KeyPairCommands {
                 description = "Tenants that a caller or an owner may access.")
         private List<String> tenants = new ArrayList<>();
 
+        @Option(
+                names = "--all-tenants",
+                description =
+                        "The caller or owner may access all present and future tenants, as a front end usually should.")
+        private boolean hasAllTenants;
+
         private Grant grant() {
+            if (hasAllTenants && !tenants.contains(Grant.ALL_TENANTS)) {
+                tenants.add(Grant.ALL_TENANTS);
+            }
             final String meant = role.strip().toUpperCase(Locale.ROOT);
             Checks.check(
                     meant.matches("CALLER|OWNER|WORKER|OPERATOR"),
