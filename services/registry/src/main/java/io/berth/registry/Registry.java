@@ -6,6 +6,7 @@ import io.berth.node.control.ControlServer;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.registry.access.AccessRoutes;
+import io.berth.registry.join.JoinRoutes;
 import io.berth.registry.network.WorkerPaths;
 import io.berth.registry.node.OwnNode;
 import io.berth.registry.restart.WorkerRestartRoute;
@@ -28,6 +29,7 @@ public final class Registry implements NodeExtension {
         node = new OwnNode(configuration, log);
         control.route(CertificateRequest.PATH, new CertificateRoute(node));
         new WorkerPaths(node).addTo(control);
+        parts.add(new JoinRoutes(node, control));
     }
 
     @Override

@@ -1,0 +1,95 @@
+package io.berth.registry.join;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.concurrent.BackgroundThread;
+import io.berth.control.ControlJson;
+import io.berth.control.ControlRequest;
+import io.berth.control.Fields;
+import io.berth.errors.Errors;
+import io.berth.node.control.ControlServer;
+import io.berth.registry.join.JoinMessages.Application;
+import io.berth.registry.join.JoinMessages.Founding;
+import io.berth.registry.node.OwnNode;
+import io.berth.tls.ClusterTls;
+import java.io.IOException;
+import java.util.HexFormat;
+
+/** Serves {@link JoinMessages}, and publishes a new cluster's hosts once it has a leader. */
+public final class JoinRoutes implements AutoCloseable {
+    private static final int MAX_BYTES = 16 << 10;
+    private static final long POLL_MS = 250;
+
+    private final OwnNode node;
+    private final Admissions admissions;
+    private final BackgroundThread publisher =
+            new BackgroundThread("berth-founding", 0, this::publish);
+
+    public JoinRoutes(final OwnNode node, final ControlServer control) {
+        this.node = node;
+        admissions = new Admissions(node);
+        // The host has no key yet. It proves that it has a token or the master key instead.
+        control.openRoute(JoinMessages.INIT, this::init);
+        control.openRoute(JoinMessages.CHECK, request -> join(request, true));
+        control.openRoute(JoinMessages.JOIN, request -> join(request, false));
+        control.route(JoinMessages.CLUSTER, this::describe);
+        control.route(JoinMessages.TRIAL, new TrialCall(node));
+        publisher.start();
+    }
+
+    private void init(final ControlRequest request) throws IOException {
+        request.requirePrivate();
+        final String json =
+                node.masterKey()
+                        .get()
+                        .open(JoinMessages.INIT, new String(request.body(MAX_BYTES), UTF_8));
+        request.answerJson(admissions.init(ControlJson.read(json.getBytes(UTF_8), Founding.class)));
+    }
+
+    private void join(final ControlRequest request, final boolean isCheck) throws IOException {
+        request.requirePrivate();
+        final Application application =
+                ControlJson.read(request.body(MAX_BYTES), Application.class);
+        application.verify();
+        request.answerJson(admissions.join(application, isCheck));
+    }
+
+    private void describe(final ControlRequest request) throws IOException {
+        request.requireOperator();
+        request.requirePrivate();
+        request.answer(
+                new Fields()
+                        .with(
+                                "fingerprint",
+                                HexFormat.of()
+                                        .formatHex(
+                                                ClusterTls.fingerprint(
+                                                        node.masterKey().get().authority())))
+                        .with("ingress", node.configuration().ingress()));
+    }
+
+    private void publish() {
+        String reported = "";
+        while (!publisher.pause(POLL_MS)) {
+            try {
+                if (node.hasState()) {
+                    admissions.publish();
+                    return;
+                }
+            } catch (final IOException | RuntimeException ex) {
+                if (!reported.equals(Errors.reason(ex))) {
+                    reported = Errors.reason(ex);
+                    node.log()
+                            .accept(
+                                    "the keys of the first hosts are not authorised yet: "
+                                            + reported);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        publisher.close();
+    }
+}

@@ -1,0 +1,103 @@
+package io.berth.registry.join;
+
+import io.berth.config.AddressText;
+import io.berth.control.ControlException;
+import io.berth.schemas.protocol.KeyRole;
+import io.berth.wire.AccessList;
+import io.berth.wire.Grant;
+import io.berth.wire.KeyOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The changes that authorise a host's keys and revoke those of the host that it replaces. */
+final class KeyPlan {
+    private final List<KeyOrder> orders = new ArrayList<>();
+    private AccessList list;
+
+    KeyPlan(final AccessList list) {
+        this.list = list;
+    }
+
+    /** Plans what is still missing, and throws if the cluster would refuse any of it. */
+    KeyPlan admit(final Applicant host, final boolean isReplacing) throws ControlException {
+        final List<String> retired = new ArrayList<>();
+        if (isReplacing) {
+            Stream.of(HostRole.WORKER, HostRole.FRONT_END, HostRole.OPERATOR)
+                    .forEach(role -> retired.add(role.keyName(host.replaces())));
+        }
+        for (final Grant grant : host.grants()) {
+            final Grant known = list.find(grant.key());
+            if (known != null && known.isWithdrawn()) {
+                throw refusal(
+                        "the key of "
+                                + known.name()
+                                + " was revoked: delete its file, and join with a new token");
+            }
+            if (retired.remove(grant.name()) && list.current(grant.name()) != null) {
+                // A rotation never leaves the cluster without an operator.
+                add(KeyOrder.rotate(grant.name(), grant.key()));
+                add(KeyOrder.withdraw(grant.name(), true));
+            } else if (known == null && list.current(grant.name()) != null) {
+                throw refusal(
+                        "%s already has another key: if that one is lost, run 'berth keys withdraw %<s'"
+                                .formatted(grant.name()));
+            } else if (known == null
+                    || known.role() != grant.role()
+                    || grant.role() == KeyRole.WORKER && !known.name().equals(grant.name())) {
+                add(KeyOrder.add(grant));
+            }
+        }
+        for (final String name : retired) {
+            revoke(name);
+        }
+        return this;
+    }
+
+    void revoke(final String name) throws ControlException {
+        if (list.current(name) != null) {
+            add(KeyOrder.withdraw(name, false));
+        }
+    }
+
+    private void add(final KeyOrder order) throws ControlException {
+        try {
+            list = order.applyTo(list);
+            orders.add(order);
+        } catch (final IllegalArgumentException ex) {
+            throw refusal(ex.getMessage());
+        }
+    }
+
+    List<KeyOrder> orders() {
+        return orders;
+    }
+
+    /** Returns the keys as they will be. */
+    AccessList result() {
+        return list;
+    }
+
+    /** Returns the host of the front end that has joined last, or an empty string. */
+    String frontEnd() {
+        final String prefix = HostRole.FRONT_END.keyName("");
+        return list.grants().stream()
+                .filter(
+                        grant ->
+                                !grant.isWithdrawn()
+                                        && grant.name().startsWith(prefix)
+                                        && grant.tenants().contains(Grant.ALL_TENANTS))
+                .map(grant -> grant.name().substring(prefix.length()))
+                .map(
+                        host ->
+                                host.matches("(\\w+\\.){7}\\w+")
+                                        ? '[' + host.replace('.', ':') + ']'
+                                        : host)
+                .filter(AddressText::isLiteral)
+                .reduce("", (earlier, later) -> later);
+    }
+
+    private static ControlException refusal(final String reason) {
+        return new ControlException(ControlException.REFUSED, reason);
+    }
+}
