@@ -37,6 +37,9 @@ import io.berth.ops.events.EventsCommand;
 import io.berth.ops.events.MappingsCommand;
 import io.berth.ops.events.SchedulesCommand;
 import io.berth.ops.events.UsageCommand;
+import io.berth.ops.join.InitHostCommand;
+import io.berth.ops.join.JoinHostCommand;
+import io.berth.ops.join.TokenCommand;
 import io.berth.ops.layers.LayersCommand;
 import io.berth.ops.routes.RoutesCommand;
 import io.berth.transport.DriverStartException;
@@ -88,6 +91,9 @@ import picocli.CommandLine.ParseResult;
     ExplainCommand.class,
     TopCommand.class,
     UsageCommand.class,
+    InitHostCommand.class,
+    JoinHostCommand.class,
+    TokenCommand.class,
     NodeCommand.class,
     WorkerCommand.class,
     FrontEndCommand.class,

@@ -46,6 +46,9 @@ final class HelpPage extends Help {
               audit            Show who changed what, and when
 
             Set up a host:
+              init             Create a cluster, with this host as its first
+              join             Add this host to a cluster, or give this machine access
+              token            Create, list and delete the tokens with which hosts join
               node             Set up this host as a node
               worker           Set up this host as a worker
               front-end        Set up a front end (Lambda's HTTP API) and its access keys
@@ -123,6 +126,11 @@ final class HelpPage extends Help {
             berth access-keys create shop --invoke-only --expires 90d
             berth domains assign shop.example.com shop
             berth audit --since 7d --tenant shop
+            berth init
+            berth init --hosts 10.0.0.1,10.0.0.2,10.0.0.3 --domain apps.example.com
+            berth join --token-file token.txt
+            berth join --token-file - --replace 10.0.0.2
+            berth token create --role worker --uses 20 --valid 2h
             berth node init --nodes 10.0.0.1,10.0.0.2,10.0.0.3 --operator PUBLIC_KEY
             berth worker join w1 --nodes 10.0.0.1,10.0.0.2,10.0.0.3 --memory 16GB
             berth front-end add-key shop --invoke-only --expires 90d

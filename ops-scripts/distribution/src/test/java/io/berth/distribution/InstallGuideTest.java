@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/operate/install.md on hosts that have installed the Debian package. */
+/**
+ * Runs the commands of docs/operate/manual-setup.md on hosts that have installed the Debian
+ * package.
+ */
 @Tag("long")
 @Timeout(900)
 class InstallGuideTest {
@@ -56,7 +59,7 @@ class InstallGuideTest {
             operator = first;
             TestHost.connect(hosts);
             hosts.parallelStream().forEach(TestHost::install);
-            guide = operator.run("cat /usr/share/doc/berth/docs/operate/install.md");
+            guide = operator.run("cat /usr/share/doc/berth/docs/operate/manual-setup.md");
             startNodes();
             startWorker(second);
             startFrontEnd(third);

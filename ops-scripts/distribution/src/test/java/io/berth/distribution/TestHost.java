@@ -63,10 +63,14 @@ final class TestHost implements AutoCloseable {
 
     /** Connects the hosts as 10.0.0.1, 10.0.0.2 and so on. They can reach nothing else. */
     static void connect(final List<TestHost> hosts) {
-        final TestHost first = hosts.get(0);
+        connect(hosts, hosts.get(0));
+    }
+
+    /** All traffic passes the bridge of {@code first}, which is one of the hosts. */
+    static void connect(final List<TestHost> hosts, final TestHost first) {
         first.run("ip link add eth0 address 02:00:00:00:00:01 type bridge");
         for (int i = 0; i < hosts.size(); i++) {
-            if (i > 0) {
+            if (hosts.get(i) != first) {
                 // The other host's process ID is valid only outside the PID namespace.
                 final String link =
                         "ip link add port%s up master eth0 type veth peer name eth0 netns %s"
@@ -118,7 +122,7 @@ final class TestHost implements AutoCloseable {
 
     private String describe(final String commands) {
         final String printed = output();
-        attempt("tail -n 20 /run/berth-*.log");
+        attempt("tail -n 20 /run/berth-*.log /var/log/berth-*.log");
         return String.join("\n", commands, printed, output());
     }
 

@@ -7,6 +7,7 @@ import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
 import io.berth.ops.install.HostAddress;
 import io.berth.ops.install.HostSettings;
+import io.berth.ops.join.MasterKeyCommand;
 import io.berth.ops.network.PortTable.Opening;
 import io.berth.ops.setup.EventsInitCommand;
 import io.berth.ops.setup.SetUpCommand;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
         name = "node",
         description = "Sets up this host as a node.",
         synopsisSubcommandLabel = "COMMAND")
-@Subcommands({NodeCommand.InitCommand.class, HelpCommand.class})
+@Subcommands({NodeCommand.InitCommand.class, MasterKeyCommand.class, HelpCommand.class})
 public final class NodeCommand {
     @Command(
             name = "init",

@@ -1,0 +1,277 @@
+package io.berth.ops.join;
+
+import io.berth.client.ClusterHandle;
+import io.berth.client.transport.KeyFinder;
+import io.berth.config.ConfigurationException;
+import io.berth.control.AnyNode;
+import io.berth.control.ControlChannel;
+import io.berth.control.ControlJson;
+import io.berth.control.Fields;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
+import io.berth.errors.UserError;
+import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.NodeStartException;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ClustersFile;
+import io.berth.ops.cli.MegabytesConverter;
+import io.berth.ops.cli.RunsCommands;
+import io.berth.ops.cli.WritingCommand;
+import io.berth.ops.network.NetworkPaths;
+import io.berth.ops.network.PortTable;
+import io.berth.ops.output.Choices;
+import io.berth.ops.setup.SetUpCommand;
+import io.berth.registry.join.HostRole;
+import io.berth.registry.join.JoinMessages;
+import io.berth.registry.join.JoinMessages.Admission;
+import io.berth.tls.ClusterTls;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/**
+ * What {@code berth init} and {@code berth join} share: their options, and the tests at their end.
+ */
+abstract class HostCommand extends WritingCommand implements RunsCommands {
+    static final int RESPONSE_MS = 120_000;
+
+    private static final Duration NOTICE = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    @Option(
+            names = "--roles",
+            split = ",",
+            paramLabel = "ROLE",
+            description =
+                    "What this host runs: node, worker, front-end (default: all that the token allows; for init, all).")
+    private List<String> roleNames = List.of();
+
+    @Option(
+            names = "--memory",
+            paramLabel = "MB",
+            converter = MegabytesConverter.class,
+            description =
+                    "Memory that the worker offers to sandboxes (default: three quarters of the host's memory, leaving at least 1024).")
+    private Integer memoryMb;
+
+    @Option(
+            names = "--zone",
+            paramLabel = "N",
+            description = "The worker's failure zone, 0 to 63 (default: 0).")
+    private Integer zone;
+
+    @Option(
+            names = "--labels",
+            paramLabel = "LABEL,…",
+            description = "The worker's labels, which functions can require.")
+    private String labels;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            defaultValue = "3m",
+            description =
+                    "How long to wait for each step, such as the start of the services (default: ${DEFAULT-VALUE}).")
+    private Duration wait;
+
+    private Berth berth;
+
+    /** A step that may fail while the services start. */
+    interface Step<T> {
+        T run() throws IOException;
+    }
+
+    abstract void setUp() throws IOException;
+
+    @Override
+    public final void runWith(final Berth runner) {
+        berth = runner;
+    }
+
+    @Override
+    public final void run() {
+        try {
+            setUp();
+        } catch (final IllegalArgumentException | ConfigurationException | NodeStartException ex) {
+            throw new UserError(Errors.reason(ex), ex);
+        } catch (final IOException ex) {
+            throw new Failure(Errors.reason(ex), ex);
+        }
+    }
+
+    static HostRole role(final String option, final String name) {
+        return Choices.find(HostRole.class, name)
+                .orElseThrow(
+                        () -> new UserError(option + " takes " + Choices.either(HostRole.class)));
+    }
+
+    /**
+     * Returns the roles to set up. Root on a node's host has the node's key, so it is an operator
+     * too.
+     */
+    final Set<HostRole> roles(final HostRole usual) throws IOException {
+        final Set<HostRole> roles =
+                roleNames.isEmpty()
+                        ? usual.granted()
+                        : EnumSet.copyOf(
+                                roleNames.stream().map(name -> role("--roles", name)).toList());
+        if (roles.contains(HostRole.NODE)) {
+            roles.add(HostRole.OPERATOR);
+        }
+        Checks.check(
+                roles.contains(HostRole.WORKER) || workerOptions().isEmpty(),
+                "--memory, --zone and --labels apply only to a worker");
+        Checks.check(
+                HostService.of(roles).isEmpty() || SetUpCommand.serviceUser(output).isAvailable(),
+                "run this as root, on a host where Berth is installed with its user berth");
+        return roles;
+    }
+
+    private List<String> workerOptions() {
+        return Stream.of(
+                        memoryMb == null ? null : "--memory=" + memoryMb,
+                        zone == null ? null : "--zone=" + zone,
+                        labels == null ? null : "--labels=" + labels)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    final HostSetup prepare(
+            final Set<HostRole> roles,
+            final String address,
+            final List<String> nodes,
+            final String authority)
+            throws IOException {
+        PortTable.print(
+                out,
+                roles.contains(HostRole.NODE),
+                roles.contains(HostRole.WORKER),
+                roles.contains(HostRole.FRONT_END));
+        out.println();
+        final HostSetup setup = new HostSetup(berth, output, roles, address);
+        setup.prepare(nodes, authority, workerOptions());
+        return setup;
+    }
+
+    static Admission ask(final ControlChannel node, final String path, final byte[] body)
+            throws IOException {
+        try (InputStream in = node.open(path, body, RESPONSE_MS)) {
+            return ControlJson.read(in.readNBytes(ControlJson.MAX_BYTES), Admission.class);
+        }
+    }
+
+    /** Tests the network and, once the cluster has all its nodes, the services and a function. */
+    final void finish(final Set<HostRole> roles, final Admission cluster) throws IOException {
+        final String ingress = String.join(",", cluster.nodes());
+        remember(roles, cluster, ingress);
+        final ClusterHandle handle =
+                new ClusterHandle(ingress, HostFiles.keyOf(Collections.max(roles)));
+        final List<String> joined =
+                cluster.nodes().stream()
+                        .map(MemberEndpoints::host)
+                        .filter(host -> !cluster.missing().contains(host))
+                        .toList();
+        // A closed port would prevent an election, so the nodes are tested before the wait for a
+        // leader.
+        awaitNone(() -> NetworkPaths.check(handle, joined, note -> {}));
+        if (!cluster.missing().isEmpty()) {
+            out.println(
+                    "The cluster starts when these hosts have joined: "
+                            + String.join(", ", cluster.missing()));
+            return;
+        }
+        awaitNone(
+                () ->
+                        HostService.of(roles).stream()
+                                .flatMap(service -> service.whyNotReady().stream())
+                                .limit(1)
+                                .toList());
+        final Set<String> untested = new ConcurrentSkipListSet<>();
+        awaitNone(
+                () -> {
+                    untested.clear();
+                    return NetworkPaths.check(handle, joined, untested::add);
+                });
+        untested.forEach(output::warn);
+        out.println("The network paths of this host work.");
+        final AnyNode nodes = new AnyNode(ingress, handle::identity);
+        out.println(
+                await(() -> nodes.ask(JoinMessages.TRIAL, null, RESPONSE_MS, Fields::read))
+                        .text("result"));
+        out.println(
+                "The cluster is ready."
+                        + (cluster.frontEnd().isEmpty()
+                                ? ""
+                                : " Lambda's API is at " + HostSetup.urlOf(cluster.frontEnd())));
+    }
+
+    private void remember(final Set<HostRole> roles, final Admission cluster, final String ingress)
+            throws IOException {
+        final X509Certificate authority = HostFiles.certificate(cluster.authority());
+        ClusterTls.saveForUser(KeyFinder.usersFile().getParent(), ingress, authority);
+        if (roles.contains(HostRole.OPERATOR)) {
+            final String name =
+                    "cluster-"
+                            + HexFormat.of()
+                                    .formatHex(ClusterTls.fingerprint(authority), 0, Integer.BYTES);
+            final boolean isDefault =
+                    new ClustersFile(System.getenv())
+                            .put(
+                                    name,
+                                    ingress,
+                                    cluster.domain().isEmpty()
+                                            ? ""
+                                            : HostSetup.urlOf(cluster.domain()));
+            out.printf(
+                    "Your berth commands now reach this cluster%s. HTTPS clients must trust %s%n",
+                    isDefault ? "" : " with --cell " + name,
+                    ClusterTls.of(cluster.nodes()).authorityFile().orElseThrow());
+        }
+    }
+
+    private void awaitNone(final Step<List<String>> problems) {
+        await(
+                () -> {
+                    final List<String> found = problems.run();
+                    if (!found.isEmpty()) {
+                        throw new IOException(String.join("; ", found));
+                    }
+                    return found;
+                });
+    }
+
+    /** Repeats a step until it succeeds, and says what it waits for if that takes long. */
+    final <T> T await(final Step<T> step) {
+        final long startNs = System.nanoTime();
+        boolean hasTold = false;
+        while (true) {
+            try {
+                return step.run();
+            } catch (final IOException ex) {
+                final long waitedNs = System.nanoTime() - startNs;
+                if (waitedNs > wait.toNanos()) {
+                    throw new Failure(
+                            ex.getMessage()
+                                    + ". Correct that and repeat this command, which spends no further use of a token",
+                            ex);
+                }
+                if (!hasTold && waitedNs > NOTICE.toNanos()) {
+                    hasTold = true;
+                    output.tell("still waiting: " + ex.getMessage());
+                }
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        }
+    }
+}

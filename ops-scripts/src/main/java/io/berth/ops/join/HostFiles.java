@@ -1,0 +1,128 @@
+package io.berth.ops.join;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.authority.MasterKey;
+import io.berth.authority.MasterKeyFile;
+import io.berth.client.transport.KeyFinder;
+import io.berth.front.FrontEndSettings;
+import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.NodeAccess;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.Output;
+import io.berth.ops.install.HostSettings;
+import io.berth.ops.install.ServiceUser;
+import io.berth.ops.setup.SetUpCommand;
+import io.berth.registry.join.HostRole;
+import io.berth.storage.DurableFiles;
+import io.berth.tls.PemFile;
+import io.berth.wire.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Where a host keeps its keys and the cluster's certificate. */
+final class HostFiles {
+    static final String AUTHORITY = "ca.crt";
+
+    private HostFiles() {}
+
+    static Path nodeDirectory() {
+        return Path.of(HostService.NODE.stored("berth.node.dir", "/var/lib/berth/node"));
+    }
+
+    static Path masterKey() {
+        return Path.of(
+                HostService.NODE.stored(
+                        MasterKeyFile.KEY,
+                        ServiceUser.SETTINGS.resolve(MasterKeyFile.NAME).toString()));
+    }
+
+    static Path keyOf(final HostRole role) {
+        return switch (role) {
+            case NODE -> nodeDirectory().resolve(NodeAccess.KEY_FILE);
+            case WORKER ->
+                    Path.of(
+                            HostService.WORKER.stored(
+                                    "berth.worker.key", "/var/lib/berth/worker/worker.key"));
+            case FRONT_END ->
+                    Path.of(
+                            HostService.FRONT_END.stored(
+                                    FrontEndSettings.KEY,
+                                    "/var/lib/berth/front-end/front-end.key"));
+            case OPERATOR -> KeyFinder.usersFile();
+        };
+    }
+
+    /**
+     * Returns the roles' keys. One that has no file yet is temporary, so that a check writes
+     * nothing.
+     */
+    static Map<HostRole, Identity> identities(final Set<HostRole> roles) {
+        final Map<HostRole, Identity> identities = new EnumMap<>(HostRole.class);
+        roles.forEach(
+                role ->
+                        identities.put(
+                                role,
+                                Files.exists(keyOf(role))
+                                        ? Identity.load(keyOf(role))
+                                        : Identity.generate()));
+        return identities;
+    }
+
+    /** Throws if the host belongs to a cluster that does not have this certificate. */
+    static void requireNoOtherCluster(final String authority) throws IOException {
+        final Path file = ServiceUser.SETTINGS.resolve(AUTHORITY);
+        final boolean isOwn =
+                Files.exists(file)
+                        ? certificate(Files.readString(file)).equals(certificate(authority))
+                        : Stream.of(HostService.values())
+                                .allMatch(
+                                        service ->
+                                                service.stored(
+                                                                MemberEndpoints.KEY,
+                                                                service.stored(
+                                                                        FrontEndSettings.INGRESS,
+                                                                        null))
+                                                        == null);
+        Checks.check(
+                isOwn,
+                "this host is set up for another cluster, or by hand: to start afresh, stop its services and move /etc/berth and /var/lib/berth away");
+    }
+
+    static X509Certificate certificate(final String pem) throws IOException {
+        try {
+            return new PemFile(pem)
+                    .certificates().stream().findFirst().orElseThrow(GeneralSecurityException::new);
+        } catch (final GeneralSecurityException ex) {
+            throw new IOException(
+                    "the cluster's " + AUTHORITY + " is damaged: copy it from another host", ex);
+        }
+    }
+
+    static void writeAuthority(final Path directory, final String pem) throws IOException {
+        HostSettings.makeDirectories(directory);
+        DurableFiles.write(directory.resolve(AUTHORITY), pem.getBytes(UTF_8));
+        Files.setPosixFilePermissions(
+                directory.resolve(AUTHORITY), PosixFilePermissions.fromString("rw-r--r--"));
+    }
+
+    static void writeMasterKey(final Path file, final MasterKey key, final Output output)
+            throws IOException {
+        HostSettings.makeDirectories(file.getParent());
+        new MasterKeyFile(file).create(key);
+        SetUpCommand.serviceUser(output).give(file);
+    }
+
+    static String adviceOn(final Path masterKey) {
+        return "Copy %s to a safe place, apart from the backups. No backup contains it, and%nwithout it a restored cluster cannot read its secrets, access keys and brokers' logins."
+                .formatted(masterKey);
+    }
+}

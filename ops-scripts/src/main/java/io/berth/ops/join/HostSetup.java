@@ -1,0 +1,169 @@
+package io.berth.ops.join;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.errors.Failure;
+import io.berth.front.FrontEndSettings;
+import io.berth.metrics.HttpAddress;
+import io.berth.node.member.Membership;
+import io.berth.ops.cli.Output;
+import io.berth.ops.cli.RunsCommands;
+import io.berth.ops.install.HostSettings;
+import io.berth.ops.install.ServiceUser;
+import io.berth.ops.local.PropertiesFile;
+import io.berth.registry.join.HostRole;
+import io.berth.wire.Identity;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the settings and keys of a host's roles with the single setup commands, and starts its
+ * services.
+ */
+final class HostSetup {
+    private final RunsCommands.Berth berth;
+    private final Output output;
+    private final Set<HostRole> roles;
+    private final String address;
+    private final List<HostService> services;
+    private final Map<HostService, Map<String, String>> before = new EnumMap<>(HostService.class);
+
+    HostSetup(
+            final RunsCommands.Berth berth,
+            final Output output,
+            final Set<HostRole> roles,
+            final String address)
+            throws IOException {
+        this.berth = berth;
+        this.output = output;
+        this.roles = roles;
+        this.address = address;
+        services = HostService.of(roles);
+        for (final HostService service : services) {
+            before.put(service, PropertiesFile.read(service.file()));
+        }
+    }
+
+    /** Creates the settings and keys, and checks the host as the services' user. */
+    void prepare(final List<String> nodes, final String authority, final List<String> workerOptions)
+            throws IOException {
+        final String common = " --update --nodes " + String.join(",", nodes);
+        if (!services.isEmpty()) {
+            HostFiles.writeAuthority(ServiceUser.SETTINGS, authority);
+        }
+        if (roles.contains(HostRole.NODE) && !Membership.hasData(HostFiles.nodeDirectory())) {
+            // Nobody gets this key. It closes a new cluster until its hosts' keys are authorised.
+            final String firstKey =
+                    HostService.NODE.stored(
+                            "berth.keys.operator", Identity.generate().publicKey().toString());
+            run("node init" + common + " --operator " + firstKey, List.of());
+        }
+        if (roles.contains(HostRole.WORKER)) {
+            run(
+                    "worker join "
+                            + HostRole.WORKER.keyName(address)
+                            + common
+                            + " --address "
+                            + address,
+                    workerOptions);
+        }
+        if (roles.contains(HostRole.FRONT_END)) {
+            run(
+                    "front-end init" + common,
+                    List.of(
+                            "--http",
+                            HostService.FRONT_END.stored(
+                                    HttpAddress.KEY,
+                                    address + ':' + FrontEndSettings.DEFAULT_PORT)));
+        }
+        if (roles.contains(HostRole.OPERATOR)) {
+            Identity.loadOrMake(HostFiles.keyOf(HostRole.OPERATOR));
+        }
+        for (final HostService service : services) {
+            if (service != HostService.FRONT_END && !ServiceManager.isRunning(service)) {
+                examine(service);
+            }
+        }
+    }
+
+    private void examine(final HostService service) {
+        final String command = "doctor --config " + service.file();
+        final List<String> lines = run(command, List.of());
+        if (service == HostService.WORKER) {
+            // These concern isolation, whereas a node's warnings concern only its speed.
+            lines.stream().filter(line -> line.startsWith("warning")).forEach(output::tell);
+        }
+        output.out().printf("The host passes 'berth %s'.%n", command);
+    }
+
+    private List<String> run(final String command, final List<String> more) {
+        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        final int exitCode =
+                berth.execute(
+                        new PrintStream(printed, true, UTF_8),
+                        output.err(),
+                        Stream.concat(Stream.of(command.split(" ")), more.stream())
+                                .toArray(String[]::new));
+        final List<String> lines = printed.toString(UTF_8).lines().toList();
+        if (exitCode != 0) {
+            lines.stream().filter(line -> line.startsWith("fail")).forEach(output::tell);
+            throw new Failure(
+                    "the step 'berth %s' failed: correct the cause, and repeat this command"
+                            .formatted(command.replaceFirst(" --update.*", "")));
+        }
+        return lines;
+    }
+
+    /**
+     * Adds the settings of a joined host, and starts its services. A running one restarts only if
+     * its settings have changed.
+     */
+    void start(final String domain, final boolean replacesDomain, final String frontEnd)
+            throws IOException {
+        for (final HostService service : services) {
+            final HostSettings settings = new HostSettings(service.file());
+            settings.set("berth.tls", null, "required");
+            settings.set("berth.response.ports", null, "fixed");
+            if (service == HostService.FRONT_END) {
+                settings.set("berth.front.tls", null, "cluster");
+                settings.set("berth.front.access", null, "cluster");
+                settings.set(
+                        "berth.front.domain",
+                        replacesDomain ? domain : null,
+                        domain.isEmpty() ? null : domain);
+            } else if (service == HostService.WORKER && !frontEnd.isEmpty()) {
+                settings.set("berth.worker.endpoint.url", null, urlOf(frontEnd));
+            }
+            settings.write(draft -> {});
+            if (!PropertiesFile.read(service.file()).equals(before.get(service))
+                    && ServiceManager.isRunning(service)) {
+                ServiceManager.stop(service);
+            }
+        }
+        if (!services.isEmpty()) {
+            ServiceManager.start(services);
+            output.out()
+                    .println(
+                            "Started "
+                                    + services.stream()
+                                            .map(HostService::unit)
+                                            .collect(Collectors.joining(", "))
+                                    + '.');
+            if (!ServiceManager.hasSystemd()) {
+                output.warn(
+                        "this host has no systemd, so nothing starts these services after a reboot");
+            }
+        }
+    }
+
+    static String urlOf(final String host) {
+        return "https://" + host + ':' + FrontEndSettings.DEFAULT_PORT;
+    }
+}

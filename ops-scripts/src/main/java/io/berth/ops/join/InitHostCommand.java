@@ -1,0 +1,199 @@
+package io.berth.ops.join;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.authority.MasterKey;
+import io.berth.authority.MasterKeyFile;
+import io.berth.control.ControlChannel;
+import io.berth.json.Json;
+import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.Membership;
+import io.berth.node.member.NodeConfiguration;
+import io.berth.ops.cli.Checks;
+import io.berth.ops.install.HostAddress;
+import io.berth.ops.setup.SetUpCommand;
+import io.berth.registry.join.Applicant;
+import io.berth.registry.join.HostRole;
+import io.berth.registry.join.JoinMessages;
+import io.berth.registry.join.JoinMessages.Admission;
+import io.berth.registry.join.JoinMessages.Founding;
+import io.berth.registry.join.JoinToken;
+import io.berth.registry.join.StoredToken;
+import io.berth.routes.HostNames;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.PemFile;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code berth init}. */
+@Command(
+        name = "init",
+        description = {
+            "Creates a cluster with this host as its first, and prints the commands for the others.",
+            "Run it as root. It sets up and starts a node, the event store, a worker and a front end, with keys and TLS. If you repeat it, it keeps all data and prints new tokens."
+        })
+public final class InitHostCommand extends HostCommand {
+    private static final Duration VALID = Duration.ofHours(24);
+    private static final int MAX_NODES = 7;
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "HOST,…",
+            description =
+                    "Addresses of all nodes' hosts, including this one: usually three or five (default: only this host).")
+    private String hosts;
+
+    @Option(
+            names = "--domain",
+            paramLabel = "DOMAIN",
+            description = "Applications are served at NAME.TENANT.DOMAIN (default: apps.internal).")
+    private String domain;
+
+    @Override
+    void setUp() throws IOException {
+        final Set<HostRole> roles = roles(HostRole.NODE);
+        Checks.check(
+                roles.contains(HostRole.NODE),
+                "--roles must include node on a cluster's first host");
+        final String served =
+                HostNames.normalized(
+                        (domain == null
+                                        ? HostService.FRONT_END.stored(
+                                                        "berth.front.domain", "apps.internal")
+                                                .split(",")[0]
+                                        : domain)
+                                .strip()
+                                .replaceFirst("^(\\*\\.)+", ""));
+        final MasterKeyFile stored = new MasterKeyFile(HostFiles.masterKey());
+        final MasterKey master = stored.exists() ? stored.get() : MasterKey.generate();
+        final String authority = PemFile.format(master.authority());
+        HostFiles.requireNoOtherCluster(authority);
+        final List<HostAddress> nodes = nodes();
+        final List<HostAddress> here = nodes.stream().filter(HostAddress::isHere).toList();
+        Checks.check(
+                here.size() == 1,
+                "this host has %s of the addresses in --hosts, but needs exactly one"
+                        .formatted(here.size()));
+        final String address = here.get(0).host();
+
+        HostFiles.writeMasterKey(HostFiles.masterKey(), master, output);
+        prepare(roles, address, nodes.stream().map(HostAddress::toString).toList(), authority)
+                .start(served, domain != null, roles.contains(HostRole.FRONT_END) ? address : "");
+
+        final Applicant self = Applicant.of(address, "", "", HostFiles.identities(roles));
+        final byte[] fingerprint = ClusterTls.fingerprint(master.authority());
+        final Function<List<StoredToken>, Admission> register =
+                tokens -> {
+                    final String request =
+                            master.seal(
+                                    JoinMessages.INIT,
+                                    new String(
+                                            Json.bytes(new Founding(served, List.of(self), tokens)),
+                                            UTF_8));
+                    return await(
+                            () ->
+                                    askOwnNode(
+                                            ControlChannel.pinned(
+                                                    here.get(0).toString(), fingerprint),
+                                            request));
+                };
+        final Admission cluster = register.apply(List.of());
+        finish(roles, cluster);
+
+        // Until there is a leader, only this node knows the tokens, so it comes first.
+        final String ingress =
+                HostAddress.join(Stream.concat(here.stream(), nodes.stream()).distinct().toList());
+        final BiFunction<HostRole, Integer, String> invite =
+                (role, uses) -> {
+                    final JoinToken token =
+                            JoinToken.create(role, HexFormat.of().formatHex(fingerprint), ingress);
+                    register.apply(List.of(token.stored(Instant.now().plus(VALID), uses)));
+                    return token.text();
+                };
+        if (!cluster.missing().isEmpty()) {
+            out.printf(
+                    "%nRun as root on each of them, within %s hours:%n  berth join %s%n",
+                    VALID.toHours(), invite.apply(HostRole.NODE, cluster.missing().size()));
+        }
+        out.printf(
+                "%nTo manage the cluster from your own machine, run there within %s hours:%n  berth join %s%n",
+                VALID.toHours(), invite.apply(HostRole.OPERATOR, 1));
+        out.printf("%n%s%n", HostFiles.adviceOn(HostFiles.masterKey()));
+    }
+
+    private static Admission askOwnNode(final ControlChannel node, final String request)
+            throws IOException {
+        try {
+            return ask(node, JoinMessages.INIT, request.getBytes(UTF_8));
+        } catch (final IOException ex) {
+            throw new IOException(
+                    "the node has not admitted this host: %s (see %s)"
+                            .formatted(ex.getMessage(), ServiceManager.logOf(HostService.NODE)),
+                    ex);
+        }
+    }
+
+    private List<HostAddress> nodes() throws IOException {
+        final List<HostAddress> stored =
+                HostService.NODE.stored(MemberEndpoints.KEY, null) == null
+                        ? null
+                        : parse(NodeConfiguration.load(HostService.NODE.file()).ingress());
+        if (hosts == null) {
+            return stored == null ? parse(ownAddress()) : stored;
+        }
+        final List<HostAddress> given = parse(hosts);
+        Checks.check(
+                given.stream().allMatch(host -> host.port() == SetUpCommand.NODE_PORT),
+                "--hosts takes no ports: to choose them, use 'berth node init'");
+        Checks.check(
+                given.size() <= MAX_NODES && Set.copyOf(given).size() == given.size(),
+                "--hosts takes up to " + MAX_NODES + " different hosts");
+        Checks.check(
+                given.equals(stored) || !Membership.hasData(HostFiles.nodeDirectory()),
+                "this host already has a cluster with other hosts: omit --hosts, or use 'berth cluster resize'");
+        if (given.size() % 2 == 0) {
+            output.warn(
+                    "%s nodes survive no more failures than %s"
+                            .formatted(given.size(), given.size() - 1));
+        }
+        return given;
+    }
+
+    private static List<HostAddress> parse(final String text) {
+        return HostAddress.parseAll("--hosts", text, SetUpCommand.NODE_PORT);
+    }
+
+    /**
+     * A public address is never chosen silently, since the cluster's ports belong in a private
+     * network.
+     */
+    private static String ownAddress() throws IOException {
+        final List<InetAddress> all =
+                NetworkInterface.networkInterfaces()
+                        .flatMap(NetworkInterface::inetAddresses)
+                        .filter(one -> !one.isLoopbackAddress() && !one.isLinkLocalAddress())
+                        .toList();
+        final List<InetAddress> usual =
+                all.stream().filter(Inet4Address.class::isInstance).toList();
+        Checks.check(
+                usual.size() == 1 && usual.get(0).isSiteLocalAddress() || all.isEmpty(),
+                "choose this host's address with --hosts; it has "
+                        + all.stream()
+                                .map(one -> one.getHostAddress().replaceFirst("%.*", ""))
+                                .collect(Collectors.joining(", ")));
+        return all.isEmpty() ? "127.0.0.1" : usual.get(0).getHostAddress();
+    }
+}
