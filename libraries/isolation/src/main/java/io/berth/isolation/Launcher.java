@@ -73,7 +73,8 @@ public interface Launcher extends AutoCloseable {
      * Closes the event store's ports to running and future guests. Blocks if the ports have
      * changed.
      *
-     * @param members in the form of {@code berth.cluster.members}.
+     * @param members in the form of {@code berth.cluster.members}. The endpoints of new nodes may
+     *     follow.
      */
     void denyEventStore(String members) throws IOException;
 

@@ -137,8 +137,10 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
             return; // The known ports stay closed.
         }
         try {
-            if (store.isPresent()) {
-                launcher.denyEventStore(store.get().members());
+            final String closed =
+                    nodes == null ? "" : storeWatch.endpoints(store, nodes.announced());
+            if (!closed.isEmpty()) {
+                launcher.denyEventStore(closed);
             }
         } catch (final IOException failure) {
             log.accept(
