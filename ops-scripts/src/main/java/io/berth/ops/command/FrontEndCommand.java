@@ -4,6 +4,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
+import io.berth.front.BerthFrontEnd;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
@@ -24,6 +25,7 @@ import io.berth.storage.PrivateFiles;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,6 +66,13 @@ public final class FrontEndCommand {
             super("front-end");
         }
 
+        /** The service may not create files in that directory. */
+        private void prepareNodesFile(final Path file) throws IOException {
+            if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                serviceUser(output).give(Files.createFile(file));
+            }
+        }
+
         @Override
         protected void setUp(final HostSettings settings) throws IOException {
             final List<HostAddress> nodes = HostAddress.parseAll("--nodes", addresses, NODE_PORT);
@@ -86,6 +95,7 @@ public final class FrontEndCommand {
             HostSettings.makeDirectories(key.getParent());
             final Identity identity = Identity.loadOrMake(key);
             serviceUser(output).give(key);
+            prepareNodesFile(key.resolveSibling(BerthFrontEnd.NODES_FILE));
             serviceUser(output)
                     .give(
                             PrivateFiles.createDirectory(

@@ -23,6 +23,9 @@ public final class BerthFrontEnd {
     /** The exit code for an invalid configuration, which a restart does not fix. */
     public static final int USAGE = 2;
 
+    /** The file next to the key in which the front end keeps the nodes' current addresses. */
+    public static final String NODES_FILE = "front-end.nodes";
+
     private static final int UNEXPECTED = 1;
 
     private static final int IN_USE = 3;
@@ -72,9 +75,7 @@ public final class BerthFrontEnd {
         ClusterTls.useInProcess(settings.tls().internal().checked());
         final Path key = settings.keyFile();
         NodeListWatch.start(
-                settings.ingress(),
-                key == null ? null : key.resolveSibling("front-end.nodes"),
-                log);
+                settings.ingress(), key == null ? null : key.resolveSibling(NODES_FILE), log);
         DriverSetup.forService(
                 settings.responsePorts().first(), settings.responsePorts().last(), log);
         final FrontEnd frontEnd;
