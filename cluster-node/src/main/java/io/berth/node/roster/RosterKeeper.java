@@ -84,12 +84,14 @@ public final class RosterKeeper implements AutoCloseable {
             if (Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("interrupted");
             }
-            log.accept(
-                    "waits until a majority confirms which hosts were replaced (%s=%s): check that the others run, and that their TCP ports are open (%s)"
-                            .formatted(
-                                    MemberList.GENERATION,
-                                    members.generation(),
-                                    configuration.ingress()));
+            if (HostRoster.exists(configuration)) {
+                log.accept(
+                        "waits until a majority confirms which hosts were replaced (%s=%s): check that the others run, and that their TCP ports are open (%s)"
+                                .formatted(
+                                        MemberList.GENERATION,
+                                        members.generation(),
+                                        configuration.ingress()));
+            }
         }
         requireNotReplaced();
     }
