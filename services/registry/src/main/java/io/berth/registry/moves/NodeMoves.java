@@ -230,7 +230,7 @@ public final class NodeMoves {
                                                         known.generationOf(nodeId))
                                                 + 1);
                                 section.put("count", generation.get());
-                                return "replace node %s with %s".formatted(nodeId, host);
+                                return "replace-node:%s:%s".formatted(nodeId, host);
                             });
                     return null;
                 });
