@@ -28,9 +28,16 @@ public record Broker(
     public static final String SECRET_KEY = "aws_secret_access_key";
     public static final int MAX_BROKERS = 100;
 
+    /** The only key of {@link #secrets} once the store has encrypted them, from feature level 4. */
+    public static final String SEALED = "=";
+
     private static final int MAX_ADDRESS = 2_000;
     private static final int MAX_TENANTS = 100;
     private static final int MAX_SECRETS = 64 << 10;
+
+    /** Covers JSON's longest escapes in Base64. */
+    private static final int MAX_SEALED = 9 * MAX_SECRETS;
+
     private static final String SERVER = "[\\w.\\[\\]:-]{1,255}:\\d{1,5}";
 
     /** The protocols of brokers. */
@@ -57,7 +64,19 @@ public record Broker(
         tenants = List.copyOf(tenants);
         secrets = Collections.unmodifiableMap(new TreeMap<>(secrets));
         Ranges.within(
-                "the length of the broker's settings", secrets.toString().length(), 0, MAX_SECRETS);
+                "the length of the broker's settings",
+                secrets.toString().length(),
+                0,
+                secrets.containsKey(SEALED) ? MAX_SEALED : MAX_SECRETS);
+    }
+
+    /** Returns whether the login is encrypted, so that no client can use it. */
+    public boolean hasSealedLogin() {
+        return secrets.containsKey(SEALED);
+    }
+
+    public Broker withSecrets(final Map<String, String> other) {
+        return new Broker(name, kind, address, region, tenants, other);
     }
 
     private static void checkSqs(final String address, final String region) {

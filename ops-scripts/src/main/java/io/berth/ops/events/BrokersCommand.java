@@ -8,6 +8,7 @@ import io.berth.events.Target;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.Subcommands;
+import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.TextTable;
 import io.berth.text.PlainText;
@@ -107,6 +108,9 @@ public final class BrokersCommand {
                                     Objects.toString(region, Target.DEFAULT_REGION),
                                     allowed,
                                     login);
+            if (!login.isEmpty() && connection.isLocal()) {
+                LocalMasterKey.ensure(connection.localCluster());
+            }
             final Outcome outcome = storeToChange().sources().putBroker(broker);
             if (outcome == Outcome.CONFLICT) {
                 throw new Failure(

@@ -26,17 +26,19 @@ public final class LocalMasterKey {
 
     /** Gives every node the key, after creating it if no node has one. Running nodes notice it. */
     public static synchronized void ensure(final LocalCluster cluster) {
-        // The lock keeps two commands from creating different keys.
+        final List<Path> files = files(cluster);
+        // The lock keeps two commands from creating different keys. Reading its file would release
+        // it.
         try (FileChannel lock =
                 FileChannel.open(
                         cluster.node(0).directory().resolve(SETTINGS), StandardOpenOption.WRITE)) {
             lock.lock();
-            final Optional<Path> existing = find(cluster);
+            final Optional<Path> existing = files.stream().filter(Files::exists).findFirst();
             final MasterKey key =
                     existing.isPresent()
                             ? new MasterKeyFile(existing.get()).get()
                             : MasterKey.generate();
-            for (final Path file : files(cluster)) {
+            for (final Path file : files) {
                 new MasterKeyFile(file).create(key);
             }
         } catch (final IOException ex) {

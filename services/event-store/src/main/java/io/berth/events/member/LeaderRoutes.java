@@ -120,6 +120,10 @@ final class LeaderRoutes {
         return levelQuery;
     }
 
+    BrokerLogins logins() {
+        return service.outside().logins();
+    }
+
     QueueSender queues() {
         return service.outside().queues();
     }

@@ -38,6 +38,9 @@ import org.agrona.LangUtil;
  * brokers. Runs on the service's thread.
  */
 final class Leadership implements AutoCloseable {
+    /** How often to look for the master key while a login cannot be decrypted. */
+    private static final long REOPEN_MS = 2_000;
+
     final EventView view;
 
     private final EventMachine machine;
@@ -57,6 +60,7 @@ final class Leadership implements AutoCloseable {
     private boolean hasNews;
     private boolean isClosed;
     private long dueMs;
+    private long reopenMs = Long.MAX_VALUE;
 
     /**
      * What a leadership uses outside the service's thread.
@@ -71,6 +75,7 @@ final class Leadership implements AutoCloseable {
             AgreedClock clock,
             LevelWatch levels,
             QueueSender queues,
+            BrokerLogins logins,
             PollerJvm pollerJvm,
             Consumer<String> log) {}
 
@@ -174,7 +179,11 @@ final class Leadership implements AutoCloseable {
     }
 
     private void updateSources() {
-        brokers = view.brokers();
+        brokers = view.brokers().stream().map(outside.logins::open).toList();
+        reopenMs =
+                brokers.stream().anyMatch(Broker::hasSealedLogin)
+                        ? nowMs() + REOPEN_MS
+                        : Long.MAX_VALUE;
         pollers.update(
                 view.mappings(TenantRow.ALL),
                 brokers,
@@ -196,6 +205,10 @@ final class Leadership implements AutoCloseable {
                                     scheduler.poll(nowMs(), outside.clock.wallMs()),
                                     sweeper.poll(nowMs())));
             dueMs = Math.min(dueMs, Math.min(provisioned.poll(nowMs()), deadLetters.poll(nowMs())));
+            if (nowMs() >= reopenMs) {
+                updateSources();
+            }
+            dueMs = Math.min(dueMs, reopenMs);
         }
         return log.poll();
     }

@@ -30,8 +30,9 @@ final class SourceRoutes {
                 Operation.PUT_BROKER,
                 request -> {
                     request.requireOperator();
-                    return routes.change(
-                            List.of(new Command.PutBroker(body(request, Broker.class))));
+                    final Broker stored =
+                            routes.logins().seal(body(request, Broker.class), routes.level());
+                    return routes.change(List.of(new Command.PutBroker(stored)));
                 });
         routes.add(
                 Operation.DELETE_BROKER,
@@ -111,7 +112,8 @@ final class SourceRoutes {
                                                 PollerSupervisor.noBroker(
                                                         mapping.target().tenant(),
                                                         source.address())));
-        if (source.kind() == Broker.Kind.SQS && routes.queues().isMissing(broker, source.queue())) {
+        if (source.kind() == Broker.Kind.SQS
+                && routes.queues().isMissing(routes.logins().open(broker), source.queue())) {
             // The message is Lambda's.
             throw new IllegalArgumentException(
                     "Error occurred while ReceiveMessage. SQS Error Code: AWS.SimpleQueueService.NonExistentQueue. SQS Error Message: The specified queue does not exist.");

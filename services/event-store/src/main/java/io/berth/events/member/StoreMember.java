@@ -1,5 +1,6 @@
 package io.berth.events.member;
 
+import io.berth.authority.MasterKeyFile;
 import io.berth.cluster.StoragePolicy;
 import io.berth.code.CodeClient;
 import io.berth.code.FileTrees;
@@ -93,6 +94,10 @@ final class StoreMember implements GroupMember {
                                         AgreedClock.of(configuration(), log),
                                         LevelWatch.of(configuration(), keys),
                                         new QueueSender(),
+                                        new BrokerLogins(
+                                                new MasterKeyFile(
+                                                        settings.node().access().masterKey()),
+                                                log),
                                         PollerJvm.of(configuration().nodeDir()),
                                         log));
         context.storage().policy(POLICY);

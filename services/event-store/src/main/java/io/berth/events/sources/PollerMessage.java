@@ -49,7 +49,7 @@ sealed interface PollerMessage {
         /** Returns the broker from which the mapping should read now. */
         Optional<Broker> brokerOf(final Mapping mapping) {
             return mapping.enabled() && !paused
-                    ? Broker.ofMapping(brokers, mapping)
+                    ? Broker.ofMapping(brokers, mapping).filter(broker -> !broker.hasSealedLogin())
                     : Optional.empty();
         }
     }

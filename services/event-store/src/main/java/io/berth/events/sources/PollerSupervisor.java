@@ -6,6 +6,7 @@ import io.berth.events.MappingInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,6 +39,11 @@ public final class PollerSupervisor implements AutoCloseable {
     public static String noBroker(final String tenant, final String address) {
         return "Tenant %s has no broker for %s. An operator can name one with 'berth brokers add'."
                 .formatted(tenant, address);
+    }
+
+    static String sealedLogin(final Broker broker) {
+        return "The login of %s cannot be decrypted. An operator can give the nodes' hosts its master key, or repeat 'berth brokers add'."
+                .formatted(broker);
     }
 
     /** Starts, replaces and stops pollers to match the state. */
@@ -99,8 +105,12 @@ public final class PollerSupervisor implements AutoCloseable {
 
     private String problemOf(final MappingInfo info) {
         final Mapping mapping = info.mapping();
-        if (Broker.ofMapping(all.brokers(), mapping).isEmpty()) {
+        final Optional<Broker> broker = Broker.ofMapping(all.brokers(), mapping);
+        if (broker.isEmpty()) {
             return noBroker(mapping.target().tenant(), mapping.source().address());
+        }
+        if (broker.get().hasSealedLogin()) {
+            return sealedLogin(broker.get());
         }
         if (all.paused()) {
             return "The event store is paused until 'berth events resume --all'.";

@@ -48,6 +48,11 @@ public final class QueueSender implements AutoCloseable {
                             RunResult.Kind.NOT_RUN,
                             PollerSupervisor.noBroker(tenant, "queue " + queue.name())));
         }
+        if (broker.get().hasSealedLogin()) {
+            return CompletableFuture.completedFuture(
+                    RunResult.of(
+                            RunResult.Kind.NOT_RUN, PollerSupervisor.sealedLogin(broker.get())));
+        }
         return CompletableFuture.completedFuture(broker.get())
                 .thenApplyAsync(
                         known -> send(known, queue, event.origin(), payload), threads.of(tenant))
@@ -115,6 +120,9 @@ public final class QueueSender implements AutoCloseable {
 
     /** Returns true only if the broker says soon that it has no such queue. */
     public boolean isMissing(final Broker broker, final QueueArn queue) {
+        if (broker.hasSealedLogin()) {
+            return false;
+        }
         return CompletableFuture.completedFuture(broker)
                 .thenApplyAsync(
                         known ->
