@@ -9,11 +9,13 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -218,6 +220,11 @@ final class HostLauncher implements Launcher {
         final Path given = workspace.directory().getParent();
         secrets.add(given);
         secrets.add(given.resolve(".."));
+        // A local cluster keeps its nodes, with the master key, next to its workers.
+        Stream.iterate(given, Objects::nonNull, Path::getParent)
+                .filter(above -> Files.exists(above.resolve("cluster.properties")))
+                .findFirst()
+                .ifPresent(secrets::add);
         final GuestFiles files = new GuestFiles(secrets);
         return kind == LauncherKind.RUNC
                 ? new Runc(files)

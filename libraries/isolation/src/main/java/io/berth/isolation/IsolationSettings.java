@@ -52,6 +52,12 @@ public record IsolationSettings(
                 ServiceEndpoints.of(properties),
                 destinations(properties, "berth.worker.network.allow"),
                 destinations(properties, "berth.worker.network.deny"),
+                secrets(properties));
+    }
+
+    /** Includes the master key of a node on the same host. */
+    private static List<Path> secrets(final ProcessProperties properties) {
+        final Stream<Path> own =
                 Stream.of(
                                 "berth.worker.key",
                                 "berth.keys.file",
@@ -59,8 +65,10 @@ public record IsolationSettings(
                                 "berth.worker.function.log.dir",
                                 "berth.worker.history.dir")
                         .map(properties::path)
-                        .filter(Objects::nonNull)
-                        .toList());
+                        .filter(Objects::nonNull);
+        return Stream.concat(
+                        own, Stream.of(properties.pathOrSibling("berth.master.key", "master.key")))
+                .toList();
     }
 
     public IsolationSettings withKind(final LauncherKind other) {
