@@ -2,6 +2,7 @@ package io.berth.authority;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.storage.Sha256;
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.PemFile;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -24,6 +26,9 @@ import javax.crypto.spec.SecretKeySpec;
 public final class MasterKey {
     private static final String DATA_KEY = "BERTH DATA KEY";
     private static final String SEALED = "berth-sealed-1:";
+    private static final int ID_DIGITS = 8;
+    private static final Pattern KEY_ID =
+            Pattern.compile(SEALED + "([0-9a-f]{" + ID_DIGITS + "}):");
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
@@ -89,6 +94,8 @@ public final class MasterKey {
             final byte[] sealed =
                     cipher(Cipher.ENCRYPT_MODE, nonce, purpose).doFinal(value.getBytes(UTF_8));
             return SEALED
+                    + id()
+                    + ':'
                     + Base64.getEncoder()
                             .encodeToString(
                                     ByteBuffer.allocate(NONCE_BYTES + sealed.length)
@@ -100,6 +107,16 @@ public final class MasterKey {
         }
     }
 
+    /** Returns the short public name with which this key marks the values that it seals. */
+    public String id() {
+        return Sha256.of(dataKey).substring(0, ID_DIGITS);
+    }
+
+    /** Returns the {@link #id} of each sealed value in a text. */
+    public static List<String> idsIn(final String text) {
+        return KEY_ID.matcher(text).results().map(match -> match.group(1)).toList();
+    }
+
     public static boolean isSealed(final String text) {
         return text.startsWith(SEALED);
     }
@@ -109,7 +126,10 @@ public final class MasterKey {
         try {
             final byte[] bytes =
                     Base64.getDecoder()
-                            .decode(isSealed(sealed) ? sealed.substring(SEALED.length()) : "");
+                            .decode(
+                                    isSealed(sealed)
+                                            ? sealed.substring(sealed.lastIndexOf(':') + 1)
+                                            : "");
             if (bytes.length >= NONCE_BYTES + TAG_BITS / Byte.SIZE) {
                 return new String(
                         cipher(Cipher.DECRYPT_MODE, bytes, purpose)

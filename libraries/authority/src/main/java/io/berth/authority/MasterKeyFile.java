@@ -6,6 +6,7 @@ import io.berth.config.TextFile;
 import io.berth.errors.Errors;
 import io.berth.storage.DurableFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -21,6 +22,7 @@ public final class MasterKeyFile {
     public static final String NAME = "master.key";
 
     private static final int MAX_BYTES = 64 << 10;
+    private static final int HEAD_BYTES = 32;
 
     private final Path file;
     private FileTime readVersion;
@@ -70,6 +72,18 @@ public final class MasterKeyFile {
             DurableFiles.rename(Files.writeString(draft, key.text(), UTF_8), file);
         } finally {
             Files.deleteIfExists(draft);
+        }
+    }
+
+    /**
+     * Returns whether a file of any name begins as a master key does, with or without its comment.
+     */
+    public static boolean resembles(final Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(HEAD_BYTES), UTF_8)
+                    .matches("(?s)\\uFEFF?\\s*(# The master key|-----BEGIN ).*");
+        } catch (final IOException unreadable) {
+            return false;
         }
     }
 }

@@ -69,6 +69,11 @@ public final class NodeHost {
         return "%s, node %d in %s".formatted(node.ingress(), node.nodeId(), node.nodeDir());
     }
 
+    /** Returns the file of the node's master key, which need not exist. */
+    public Path masterKey() {
+        return node.access().masterKey();
+    }
+
     /** Copies the stopped node's log and archive, and returns the report. */
     public Map<String, Object> backup(final Path to) {
         final Optional<NodeConfiguration> member = member();

@@ -6,6 +6,7 @@ import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.cli.Subcommands;
+import io.berth.ops.cluster.BackupKey;
 import io.berth.ops.cluster.ClusterBackup;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.EpochTool;
@@ -21,12 +22,15 @@ import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalEventStore;
+import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.network.CheckNetworkCommand;
 import io.berth.text.PlainText;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -284,7 +288,7 @@ public final class ClusterCommand {
                 "For a running cluster, the backup is a new snapshot, and no node is stopped. For stopped nodes, it is "
                         + "their Raft log and archive.",
                 "The event store's backup goes into the subdirectory 'events'. If only that part fails, the command exits with 1.",
-                "The backup does not include key files or settings files."
+                "The backup does not include key files or settings files. Keep a copy of the master key, which decrypts its secrets, elsewhere."
             })
     static final class BackupCommand extends RecoveryCommand {
         @Option(
@@ -321,7 +325,11 @@ public final class ClusterCommand {
 
         @Override
         Map<String, ?> onHost(final NodeHost host) {
-            return host.backup(target);
+            final Map<String, ?> report = host.backup(target);
+            if (Files.exists(host.masterKey())) {
+                out.println(BackupKey.advice(host.masterKey()));
+            }
+            return report;
         }
 
         @Override
@@ -329,7 +337,15 @@ public final class ClusterCommand {
             nameCell(connection.name());
             final ClusterNodes cluster =
                     connection.isLocal() ? connection.localCluster() : connection.nodes();
-            return new ClusterBackup(cluster, out::println).take(target);
+            final Map<String, ?> report = new ClusterBackup(cluster, out::println).take(target);
+            if (cluster instanceof LocalCluster local) {
+                LocalMasterKey.find(local).map(BackupKey::advice).ifPresent(out::println);
+            } else {
+                out.println(
+                        BackupKey.advice(
+                                "master.key next to each node's settings, if the cluster has one"));
+            }
+            return report;
         }
     }
 
@@ -370,7 +386,9 @@ public final class ClusterCommand {
             Checks.check(
                     settle.time == null,
                     "with --config, give --settle to 'berth cluster raise-epoch', the last step");
-            return host.restore(source, withoutEvents);
+            final Map<String, ?> report = host.restore(source, withoutEvents);
+            BackupKey.problem(source, List.of(host.masterKey())).ifPresent(output::warn);
+            return report;
         }
 
         @Override
@@ -381,6 +399,7 @@ public final class ClusterCommand {
                     !cluster.eventMembers().isEmpty(), "berth cluster start --event-members 1");
             if (events.isAlone()) {
                 events.replace(cluster);
+                BackupKey.problem(source, LocalMasterKey.files(cluster)).ifPresent(output::warn);
                 if (!noStart && cluster.leader().isPresent()) {
                     startEventStore(cluster);
                 }
@@ -389,6 +408,7 @@ public final class ClusterCommand {
             final ClusterRestore restore = new ClusterRestore(cluster, out::println);
             final int epoch = restore.replace(source);
             events.replace(cluster);
+            BackupKey.problem(source, LocalMasterKey.files(cluster)).ifPresent(output::warn);
             if (noStart) {
                 out.println("once started, the nodes wait for cluster epoch " + epoch);
                 return Map.of("heldFor", epoch);

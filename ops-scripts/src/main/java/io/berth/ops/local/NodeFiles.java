@@ -1,5 +1,6 @@
 package io.berth.ops.local;
 
+import io.berth.authority.MasterKeyFile;
 import io.berth.code.CodeKey;
 import io.berth.code.CodeStore;
 import io.berth.code.FileTrees;
@@ -22,7 +23,7 @@ import org.agrona.IoUtil;
 /**
  * Copies and moves a stopped node's state: the consensus module's files, the archive, and function
  * code or an event store member's checkpoints. Mark, lock and link files of the node's process are
- * skipped.
+ * skipped, and so is a master key.
  */
 public final class NodeFiles {
 
@@ -216,6 +217,7 @@ public final class NodeFiles {
         return Files.isRegularFile(file)
                 && !name.endsWith(".lnk")
                 && !name.endsWith(".lck")
-                && !name.contains("-mark");
+                && !name.contains("-mark")
+                && !MasterKeyFile.resembles(file);
     }
 }
