@@ -42,6 +42,7 @@ import io.berth.ops.join.JoinHostCommand;
 import io.berth.ops.join.TokenCommand;
 import io.berth.ops.layers.LayersCommand;
 import io.berth.ops.routes.RoutesCommand;
+import io.berth.ops.secrets.SecretsCommand;
 import io.berth.transport.DriverStartException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -72,6 +73,7 @@ import picocli.CommandLine.ParseResult;
     ClusterCommand.class,
     FunctionsCommand.class,
     LayersCommand.class,
+    SecretsCommand.class,
     RoutesCommand.class,
     TenantsCommand.class,
     WorkersCommand.class,

@@ -22,6 +22,7 @@ final class HelpPage extends Help {
               apps             List, describe, roll back and delete applications
               functions        Create, update, publish, roll back and delete functions
               layers           Publish, list and delete layers that functions share
+              secrets          Set, list and delete secrets that functions get as variables
               routes           Send HTTP requests to functions by host, method and path
               invoke           Invoke a function and print its result
               logs             Show a function's logs
@@ -94,6 +95,10 @@ final class HelpPage extends Help {
             berth layers describe shop/utils:3
             berth layers delete utils:1
             berth layers build-default python node
+            berth secrets set db-password
+            berth secrets set /shop/prod/tls-key --from-file key.pem --tenant shop
+            berth secrets list
+            berth secrets delete db-password
             berth routes add shop GET '/items/{id}' items:live
             berth routes add shop ANY '/admin/{proxy+}' admin --authorizer check-token
             berth routes add shop '$default' web --cors-origin https://example.com

@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Sends a request to workers, and reads their responses one at a time as they arrive. */
-final class WorkerPoll<A> {
+public final class WorkerPoll<A> {
     private static final int AT_ONCE = 256;
 
     private final String path;
@@ -29,7 +29,7 @@ final class WorkerPoll<A> {
     private final BlockingQueue<Runnable> arrived = new LinkedBlockingQueue<>();
 
     /** {@code reader} receives a worker's name and its response, on the thread that asks. */
-    WorkerPoll(
+    public WorkerPoll(
             final String path,
             final Duration limit,
             final Class<A> type,
@@ -40,7 +40,7 @@ final class WorkerPoll<A> {
         this.reader = reader;
     }
 
-    static boolean isDead(final WorkerContact contact) {
+    public static boolean isDead(final WorkerContact contact) {
         return contact.worker().state() == WorkerState.DEAD;
     }
 
@@ -49,7 +49,7 @@ final class WorkerPoll<A> {
      *
      * @param question returns the request for a worker's name.
      */
-    Map<String, String> ask(
+    public Map<String, String> ask(
             final List<WorkerContact> workers, final Function<String, Object> question)
             throws IOException, InterruptedException {
         // A restarted worker has the log files of its dead predecessor with the same name.

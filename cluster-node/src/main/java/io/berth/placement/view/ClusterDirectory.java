@@ -163,6 +163,21 @@ public final class ClusterDirectory {
         return tenant == TenantTable.NONE ? "" : state.tenants.document(tenant);
     }
 
+    /** Returns the tenant of a sandbox, or an empty string if this worker has no such sandbox. */
+    public String tenantOfSandbox(final String workerName, final long sandboxId) {
+        final int sandbox = state.sandboxes.find(sandboxId, state.cellEpoch());
+        if (sandbox == SandboxTable.NONE
+                || !workerName.equals(
+                        state.workers.get(
+                                state.sandboxes.get(sandbox, SandboxTable.WORKER),
+                                WorkerTable.NAME))) {
+            return "";
+        }
+        final int function = state.sandboxes.get(sandbox, SandboxTable.FUNCTION);
+        return state.tenants.get(
+                state.functions.get(function, FunctionTable.TENANT), TenantTable.NAME);
+    }
+
     /** Returns the cluster epoch, which a restore raises. */
     public int cellEpoch() {
         return state.cellEpoch();

@@ -8,8 +8,12 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
 import io.berth.code.Manifest;
 import io.berth.code.RuntimeChoice;
+import io.berth.code.SecretReference;
+import io.berth.errors.UserError;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** What a function is to be. Each way in fills it from its own input and with its own defaults. */
@@ -31,6 +35,12 @@ public final class FunctionDefinition {
     public String region = Arn.DEFAULT_REGION;
     public Map<String, String> environment = Map.of();
 
+    /**
+     * Variables that are stored as plain text. They stay so until they change, whatever they look
+     * like.
+     */
+    private final Map<String, String> literals = new HashMap<>();
+
     private String archive;
     private long archiveBytes;
     private Archive upload;
@@ -46,7 +56,27 @@ public final class FunctionDefinition {
             region = former.region();
             environment = former.environment();
             useStored(former.archive(), former.archiveBytes());
+            keepLiteralsOf(former);
         }
+    }
+
+    /**
+     * Keeps the unchanged plain variables of a stored manifest from becoming references to secrets.
+     */
+    public void keepLiteralsOf(final Manifest stored) {
+        literals.putAll(stored.environment());
+        literals.keySet().removeAll(stored.secretVariables().keySet());
+    }
+
+    public void setSecret(final String variable, final SecretReference secret) {
+        environment = new HashMap<>(environment);
+        environment.put(variable, secret.toString());
+        literals.remove(variable);
+    }
+
+    private boolean hasSecret(final String variable) {
+        final String value = environment.get(variable);
+        return !value.equals(literals.get(variable)) && !SecretReference.allIn(value).isEmpty();
     }
 
     /** Uses a zip that the nodes already have. */
@@ -73,6 +103,11 @@ public final class FunctionDefinition {
         }
         attributes.compute(
                 Manifest.REGION, (key, was) -> region.equals(Arn.DEFAULT_REGION) ? null : region);
+        final List<String> secrets =
+                environment.keySet().stream().filter(this::hasSecret).sorted().toList();
+        attributes.compute(
+                Manifest.SECRETS,
+                (key, was) -> secrets.isEmpty() ? null : String.join(",", secrets));
         return options.applyTo(
                 new Manifest(
                         settings.tenant(),
@@ -88,11 +123,24 @@ public final class FunctionDefinition {
     public FunctionSettings store(final Catalog catalog, final Consumer<String> warnings) {
         options.warnings().forEach(warnings);
         final Manifest manifest = FunctionFiles.access(this::manifest);
+        requireNewSecrets(catalog, manifest);
         catalog.files.keep(manifest);
         final RuntimeChoice choice =
                 FunctionFiles.access(
                         () -> WorkerLabels.choose(catalog.nodes, settings, manifest, warnings));
         return FunctionFiles.access(
                 () -> Deployment.store(catalog.code, settings, manifest, upload, choice));
+    }
+
+    /** A mistyped name would stop a function that works. */
+    private void requireNewSecrets(final Catalog catalog, final Manifest manifest) {
+        final Set<String> names = SecretReference.namesIn(manifest.secretVariables().values());
+        if (former != null) {
+            names.removeAll(SecretReference.namesIn(former.secretVariables().values()));
+        }
+        final List<String> missing = new SecretCatalog(catalog, manifest.tenant()).missing(names);
+        if (!missing.isEmpty()) {
+            throw new UserError(StoredSecret.missing(manifest.tenant(), missing.get(0)));
+        }
     }
 }

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * @param archive the digest of the zip.
  * @param archiveBytes the length of the zip.
  * @param handler the entry point, in the form that the {@link FunctionRuntime} expects.
- * @param attributes metadata for deployment tools, of which workers read only {@link #REGION}.
+ * @param attributes metadata for deployment tools, of which workers read only {@link #REGION} and
+ *     {@link #SECRETS}.
  */
 public record Manifest(
         String tenant,
@@ -48,6 +49,18 @@ public record Manifest(
      * function.
      */
     public static final String REGION = "region";
+
+    /**
+     * The attribute that lists the variables with a {@link SecretReference}. All others are
+     * literal.
+     */
+    public static final String SECRETS = "secrets";
+
+    /**
+     * Follows the runtime, so that older releases refuse the manifest instead of taking references
+     * for values.
+     */
+    private static final String WITH_SECRETS = "+secrets";
 
     private static final int MAX_ENVIRONMENT_BYTES = 32 << 10;
     private static final int MAX_HANDLER_LENGTH = 256;
@@ -74,6 +87,13 @@ public record Manifest(
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));
         attributes = Collections.unmodifiableMap(new TreeMap<>(attributes));
         checkEnvironment(environment);
+        for (final String variable : secretVariables(environment, attributes).keySet()) {
+            if (!SecretReference.isAllowedIn(variable)) {
+                throw new BadCode(
+                        variable
+                                + " cannot hold a secret, because it appears in command lines or logs: use another variable");
+            }
+        }
     }
 
     /** Creates the manifest of new code with default options. */
@@ -106,6 +126,20 @@ public record Manifest(
     public String region() {
         final String region = attributes.get(REGION);
         return region != null && Arn.isRegion(region) ? region : Arn.DEFAULT_REGION;
+    }
+
+    /** Returns the variables whose values refer to secrets. */
+    public Map<String, String> secretVariables() {
+        return secretVariables(environment, attributes);
+    }
+
+    private static Map<String, String> secretVariables(
+            final Map<String, String> environment, final Map<String, String> attributes) {
+        final Map<String, String> variables = new TreeMap<>();
+        for (final String name : attributes.getOrDefault(SECRETS, "").split(",")) {
+            variables.computeIfAbsent(name, environment::get);
+        }
+        return variables;
     }
 
     /** Whether this is a valid name for an environment variable. */
@@ -155,7 +189,8 @@ public record Manifest(
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject();
             json.writeStringField("tenant", tenant);
-            json.writeStringField("runtime", runtime.text());
+            json.writeStringField(
+                    "runtime", runtime.text() + (secretVariables().isEmpty() ? "" : WITH_SECRETS));
             json.writeStringField(ARCHIVE, archive);
             json.writeStringField("archiveBytes", Long.toString(archiveBytes));
             json.writeStringField("handler", handler);
@@ -175,7 +210,8 @@ public record Manifest(
         try {
             return new Manifest(
                     fields.get("tenant"),
-                    FunctionRuntime.parse(fields.getOrDefault("runtime", "")),
+                    FunctionRuntime.parse(
+                            fields.getOrDefault("runtime", "").replace(WITH_SECRETS, "")),
                     fields.get(ARCHIVE),
                     Long.parseLong(fields.get("archiveBytes")),
                     fields.getOrDefault("handler", ""),

@@ -29,12 +29,17 @@ public final class TextFile {
     }
 
     static List<String> lines(final byte[] bytes) throws CharacterCodingException {
+        return text(bytes).lines().toList();
+    }
+
+    /** Returns the text without its byte order mark, and with its line endings as they are. */
+    public static String text(final byte[] bytes) throws CharacterCodingException {
         final String text = encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         if (text.indexOf('\0') >= 0) {
             throw new MalformedInputException(1);
         }
         final boolean isMarked = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK;
-        return (isMarked ? text.substring(1) : text).lines().toList();
+        return isMarked ? text.substring(1) : text;
     }
 
     /** Detects the encoding from the byte order mark, or from the zero bytes of ASCII in UTF-16. */

@@ -150,7 +150,7 @@ public final class AnyNode {
                 .orElse(null);
     }
 
-    private static IOException summary(final Map<String, IOException> failures) {
+    static IOException summary(final Map<String, IOException> failures) {
         final StringJoiner reasons = new StringJoiner("; ");
         IOException refusal = null;
         for (final Map.Entry<String, IOException> node : failures.entrySet()) {

@@ -6,6 +6,7 @@ import io.berth.catalog.DeclaredOptions;
 import io.berth.catalog.FunctionDefinition;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.FunctionSetting;
+import io.berth.code.SecretReference;
 import io.berth.deploy.Step;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.code.EnvFile;
@@ -43,6 +44,13 @@ final class CodeOptions extends SettingOptions {
     private List<Path> files;
 
     @Option(
+            names = "--secret",
+            paramLabel = "VARIABLE=NAME",
+            description =
+                    "Set a variable to the secret NAME, or with NAME:KEY to one key of a secret in JSON; repeatable. See 'berth secrets'.")
+    private List<String> secrets;
+
+    @Option(
             names = "--unset-env",
             paramLabel = "NAME",
             description = "Remove an environment variable; repeatable.")
@@ -70,7 +78,7 @@ final class CodeOptions extends SettingOptions {
         return runtime == null ? null : FunctionRuntime.parse(runtime);
     }
 
-    /** Sets the runtime's version and the other sandbox options that were given. */
+    /** Sets the secrets, the runtime's version and the other sandbox options that were given. */
     void applyTo(final FunctionDefinition definition) {
         final DeclaredOptions options = definition.options;
         if (deadLetterQueue != null) {
@@ -78,6 +86,16 @@ final class CodeOptions extends SettingOptions {
         }
         if (runtime != null) {
             options.set(draft -> draft.runtimeName = FunctionRuntime.nameWithVersion(runtime));
+        }
+        for (final String secret : given(secrets, List.<String>of())) {
+            final String[] parts = secret.split("=", 2);
+            Checks.check(
+                    parts.length == 2,
+                    "--secret must have the form VARIABLE=NAME, with a name from 'berth secrets list'");
+            final String[] source = parts[1].strip().split(":", 2);
+            definition.setSecret(
+                    parts[0].strip(),
+                    new SecretReference(source[0], source.length == 2 ? source[1] : ""));
         }
         sandbox.applyTo(options);
     }

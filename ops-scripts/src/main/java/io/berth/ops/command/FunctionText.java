@@ -7,6 +7,7 @@ import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
+import io.berth.code.SecretReference;
 import io.berth.errors.Failure;
 import io.berth.ops.admin.Reports;
 import io.berth.ops.output.ReportText;
@@ -161,6 +162,15 @@ final class FunctionText {
                                                         value(field.key, was)))
                 .forEach(change -> lines.add("changed: " + change));
         return lines.isEmpty() ? List.of("nothing changed") : lines;
+    }
+
+    /** Hides the text around a variable's references to secrets, as any other value is hidden. */
+    static String onlyReferences(final String value) {
+        final List<String> references =
+                SecretReference.allIn(value).stream().map(Object::toString).toList();
+        return references.equals(List.of(value))
+                ? value
+                : "***" + String.join("***", references) + "***";
     }
 
     /** Names variables without their values, which may be secrets. */

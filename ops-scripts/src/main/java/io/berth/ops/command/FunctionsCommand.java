@@ -387,6 +387,13 @@ public final class FunctionsCommand {
                     report.put("archiveBytes", manifest.archiveBytes());
                     final Map<String, String> environment = new TreeMap<>(manifest.environment());
                     environment.replaceAll((name, value) -> showsValues ? value : "***");
+                    if (!showsValues) {
+                        manifest.secretVariables()
+                                .forEach(
+                                        (name, value) ->
+                                                environment.put(
+                                                        name, FunctionText.onlyReferences(value)));
+                    }
                     report.put("environment", environment);
                     for (final FunctionSetting setting : FunctionSetting.values()) {
                         report.put(setting.jsonKey, setting.in(manifest));

@@ -10,6 +10,7 @@ import io.berth.registry.join.JoinRoutes;
 import io.berth.registry.network.WorkerPaths;
 import io.berth.registry.node.OwnNode;
 import io.berth.registry.restart.WorkerRestartRoute;
+import io.berth.registry.secrets.SecretRoutes;
 import io.berth.registry.tls.CertificateRoute;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class Registry implements NodeExtension {
     public void serve(final GroupContext context, final ControlServer control) {
         node.onStart(context);
         new AccessRoutes(node).addTo(control);
+        new SecretRoutes(node).addTo(control);
         control.route(WorkerRestartRoute.PATH, new WorkerRestartRoute(node));
     }
 

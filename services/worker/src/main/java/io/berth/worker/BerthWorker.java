@@ -8,6 +8,7 @@ import io.berth.config.ProcessLog;
 import io.berth.control.AnyNode;
 import io.berth.control.CodeHint;
 import io.berth.control.NodeListWatch;
+import io.berth.control.SecretClient;
 import io.berth.control.SelfRestart;
 import io.berth.control.activity.ActivityQuery;
 import io.berth.events.EventClient;
@@ -223,6 +224,7 @@ public final class BerthWorker {
         routes.put(LogNote.PATH, new NotesRoute(logs));
         routes.put(CodeHint.PATH, new Prefetcher(processes, context.processes()));
         routes.put(ActivityQuery.PATH, metering::answer);
+        routes.put(SecretClient.ANNOUNCE, processes.secrets());
         routes.put(SelfRestart.PATH, restart::answer);
         final AttemptLedger attempts = new AttemptLedger(System::nanoTime);
         agent.protocol().admitBy(attempts);
@@ -334,7 +336,10 @@ public final class BerthWorker {
                 .ifPresent(line -> log.accept("warning: " + line));
         final String ingress = context.ingressEndpoints();
         return new ProcessSandboxes(
-                        context.processes(), () -> new CodeClient(ingress, context::identity), log)
+                        context.processes(),
+                        () -> new CodeClient(ingress, context::identity),
+                        new SecretClient(new AnyNode(ingress, context::identity)),
+                        log)
                 .guardEventStoreOf(new AnyNode(ingress, context::identity));
     }
 }

@@ -19,6 +19,7 @@ import io.berth.worker.sandbox.StartProblem;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,6 +31,7 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
     private final RunLog log;
     private final EventStoreWatch storeWatch;
     private final long begunNs = System.nanoTime();
+    private final CompletableFuture<Void> retired = new CompletableFuture<>();
     private EventLoop loop;
     private RuntimeSession session;
     private boolean isStopped;
@@ -55,13 +57,18 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
     void start(final ProcessSandboxes host) {
         CodeCache.Code code = null;
         AdapterPort port = AdapterPort.NONE;
+        final SandboxSecrets.Watch secrets = host.secrets().watch(this::retire);
         try {
             code = host.code(spec);
+            step = "fetching its secrets";
+            final Map<String, String> values =
+                    secrets.open(spec.id(), code.manifest().secretVariables());
             step = "preparing its runtime and isolation";
             final Launcher launcher = host.launcher();
             storeWatch.onActivity(System.nanoTime());
             final Launch launch =
-                    host.runtimes().prepare(spec, code, launcher, line -> log.note(null, line));
+                    host.runtimes()
+                            .prepare(spec, code, values, launcher, line -> log.note(null, line));
             final GuestSpec program = launch.guest();
             spec = launch.spec();
             port = launcher.givesOwnPorts() ? AdapterPort.NONE : AdapterPort.claim(program);
@@ -89,11 +96,13 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
                                         });
                 guest.end().thenRun(code::close);
                 guest.end().thenRun(port::close);
+                guest.end().thenRun(secrets::close);
 
                 code = null;
                 loop.execute(() -> session.launched(guest, end -> hostFault(end, host.check())));
+                retired.thenRunAsync(session::stopWhenIdle, loop);
             }
-        } catch (final NoEntryPoint problem) {
+        } catch (final NoEntryPoint | SandboxSecrets.Unusable problem) {
             fail(StartProblem.of(spec, true, problem.getMessage()));
         } catch (final IOException | RuntimeException | Error problem) {
             final String ofDirectory = host.check().afterFailedStart(code != null);
@@ -104,11 +113,20 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
             if (code != null) {
                 code.close();
                 port.close();
+                secrets.close();
             }
             if (session == null) {
                 log.close();
             }
         }
+    }
+
+    /**
+     * Has further runs placed elsewhere. Only then is it safe to stop the sandbox when it is idle.
+     */
+    private CompletableFuture<Void> retire() {
+        notices.ending(spec.id(), () -> retired.complete(null));
+        return retired;
     }
 
     /** Starts with a guest that already exists, and returns the session for its connection. */

@@ -5,6 +5,7 @@ import io.berth.code.CodeSource;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.AnyNode;
 import io.berth.control.EventStoreAddress;
+import io.berth.control.SecretSource;
 import io.berth.isolation.Launcher;
 import io.berth.isolation.LauncherCpu;
 import io.berth.isolation.Launchers;
@@ -23,6 +24,8 @@ import io.berth.worker.sandbox.SandboxSpec;
 import io.berth.worker.spare.SparePool;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,6 +44,7 @@ import java.util.function.Supplier;
 /** The resources shared by a worker's process sandboxes. */
 public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHost, AutoCloseable {
     private static final int LONG_HEADS = 8;
+    private static final Duration SECRETS_INTERVAL = Duration.ofSeconds(5);
 
     /** How long {@link #close} waits for each kind of background work. A download may hang. */
     private static final long CLOSE_LIMIT_S = 5;
@@ -56,6 +60,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private final SandboxDirectory directory;
     private final HostCheck check;
     private final SparePool spares;
+    private final SandboxSecrets secrets;
 
     /** Has at most one thread, so that a thaw never overtakes a freeze. It exits when idle. */
     private final Executor freezer =
@@ -91,7 +96,9 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     public ProcessSandboxes(
             final ProcessSettings settings,
             final Supplier<CodeSource> source,
+            final SecretSource secretSource,
             final Consumer<String> log) {
+        secrets = new SandboxSecrets(secretSource, SECRETS_INTERVAL);
         this.settings = settings;
         this.source = source;
         this.log = log;
@@ -176,7 +183,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         writers.readLock().lock();
         try (CodeCache.Code held = code(spec)) {
             final Launcher opened = launcher();
-            final Launch launch = runtimes.prepare(spec, held, opened, line -> {});
+            final Launch launch = runtimes.prepare(spec, held, Map.of(), opened, line -> {});
             spares.expect(opened, launch);
             compiler.compileLater(held, launch, opened);
         } catch (final NoEntryPoint ignored) {
@@ -233,6 +240,10 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
         return compiler;
     }
 
+    public SandboxSecrets secrets() {
+        return secrets;
+    }
+
     SparePool spares() {
         return spares;
     }
@@ -279,6 +290,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     @Override
     public void close() {
         check.close();
+        secrets.close();
         final Launcher opened;
         synchronized (this) {
             isClosed = true;

@@ -39,6 +39,7 @@ final class RuntimeSession implements Extensions.Host {
     /** Time allowed for a handler's {@code close()}; well below the timeout for a stuck stop. */
     private static final long CLOSE_GRACE_MS = 500;
 
+    private static final long IDLE_POLL_MS = 20;
     private static final int SPARE_CONNECTIONS = 16;
     private static final int CONNECTIONS_PER_EXTENSION = 4;
 
@@ -348,6 +349,18 @@ final class RuntimeSession implements Extensions.Host {
             start.explain(startTimedOut());
         }
         end(Reason.SPINDOWN, FunctionError.of("Sandbox.Cancelled", "The sandbox was stopped"));
+    }
+
+    /** Stops a launched sandbox that gets no further run, without failing its start or a run. */
+    void stopWhenIdle() {
+        if (isEnding()) {
+            return;
+        }
+        if (start.isStarted() && runs.isEmpty()) {
+            stop();
+        } else {
+            loop.schedule(this::stopWhenIdle, IDLE_POLL_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     // ---- ending

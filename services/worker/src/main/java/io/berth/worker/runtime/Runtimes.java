@@ -42,11 +42,14 @@ public final class Runtimes {
     }
 
     /**
+     * @param secrets the values of the variables that refer to secrets. Only the environment gets
+     *     them.
      * @param notes receives warnings for the function's log.
      */
     public Launch prepare(
             final SandboxSpec spec,
             final CodeCache.Code code,
+            final Map<String, String> secrets,
             final Launcher launcher,
             final Consumer<String> notes)
             throws IOException, NoEntryPoint {
@@ -63,6 +66,7 @@ public final class Runtimes {
         final Path defaultLayer = settings.defaultLayers().find(runtime, version).orElse(null);
         final SandboxDraft site =
                 new SandboxDraft(spec, code, launcher, bootstrap, defaultLayer, notes);
+        site.environment.putAll(secrets);
         settings.trust().addTo(site, home);
         final String mismatch = mismatch(code.manifest(), version);
         if (!mismatch.isEmpty() && !site.isLegacy()) {

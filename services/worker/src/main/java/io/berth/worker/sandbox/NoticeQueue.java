@@ -84,6 +84,13 @@ public final class NoticeQueue {
 
     /** Reports that a sandbox is shutting down and can take no further run. */
     public void ending(final long sandboxId) {
+        ending(sandboxId, () -> {});
+    }
+
+    /**
+     * {@code then} runs on the worker's thread, after the last run has been passed to the sandbox.
+     */
+    public void ending(final long sandboxId, final Runnable then) {
         add(
                 new Notice() {
                     @Override
@@ -92,6 +99,7 @@ public final class NoticeQueue {
                             final SandboxListener listener,
                             final LongConsumer gone) {
                         listener.onSandboxEnding(sandboxId);
+                        then.run();
                     }
                 });
     }

@@ -197,7 +197,10 @@ class HostFaultTest extends RealProcesses {
                 new ProcessProperties(file, Map.of(), new Properties());
         processes =
                 new ProcessSandboxes(
-                        ProcessSettings.read(properties, sandboxes), () -> this, log::add);
+                        ProcessSettings.read(properties, sandboxes),
+                        () -> this,
+                        new FakeSecrets(),
+                        log::add);
         processes.awaitTestSandbox();
         driver = new HostDriver(processes, null);
     }

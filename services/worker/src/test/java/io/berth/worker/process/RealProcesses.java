@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** For tests of functions in real sandboxes, with code from a directory in place of nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RealProcesses implements CodeSource {
+    final FakeSecrets secrets = new FakeSecrets();
     HostDriver driver;
     Path directory;
     ProcessSandboxes processes;
@@ -75,7 +76,7 @@ abstract class RealProcesses implements CodeSource {
                                                 + Files.createDirectory(
                                                         directory.resolve("default layers")))),
                         directory.resolve("sand boxes"));
-        processes = new ProcessSandboxes(settings, () -> this, line -> {});
+        processes = new ProcessSandboxes(settings, () -> this, secrets, line -> {});
         processes.awaitTestSandbox();
         logs = new FunctionLogs(directory);
         driver = new HostDriver(processes, logs);

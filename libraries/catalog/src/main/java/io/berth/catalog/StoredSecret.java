@@ -1,0 +1,56 @@
+package io.berth.catalog;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.berth.code.SecretReference;
+import io.berth.json.Json;
+import io.berth.storage.Sha256;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A secret's entry in its tenant's document.
+ *
+ * @param archive the digest of the file with the encrypted value. It differs even between equal
+ *     values.
+ * @param changed when it was set, in ISO 8601.
+ */
+public record StoredSecret(String archive, String changed) {
+    static final String SECTION = "secrets";
+
+    /** Returns the secrets of a tenant's document by name. */
+    public static SortedMap<String, StoredSecret> allIn(final byte[] document) {
+        return allIn(Json.objectOf(document).path(SECTION));
+    }
+
+    /** Skips malformed entries, because an owner can store any document. */
+    static SortedMap<String, StoredSecret> allIn(final JsonNode section) {
+        final SortedMap<String, StoredSecret> secrets = new TreeMap<>();
+        for (final Map.Entry<String, JsonNode> entry : section.properties()) {
+            final String archive = entry.getValue().path("archive").asText();
+            if (SecretReference.isValid(entry.getKey(), "") && Sha256.isDigest(archive)) {
+                secrets.put(
+                        entry.getKey(),
+                        new StoredSecret(archive, entry.getValue().path("changed").asText()));
+            }
+        }
+        return secrets;
+    }
+
+    /** Returns the command that sets a secret. */
+    public static String command(final String tenant, final String name) {
+        return "berth secrets set "
+                + (tenant.equals("default") ? "" : "--tenant " + tenant + ' ')
+                + (name.startsWith("-") ? "-- " : "")
+                + name;
+    }
+
+    /** Returns the cause and the remedy for a secret that does not exist. */
+    public static String missing(final String tenant, final String name) {
+        return "the secret "
+                + name
+                + " does not exist: set it with '"
+                + command(tenant, name)
+                + "'";
+    }
+}

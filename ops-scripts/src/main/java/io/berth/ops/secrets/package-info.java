@@ -1,0 +1,2 @@
+/** The commands for the secrets of tenants. */
+package io.berth.ops.secrets;

@@ -1,0 +1,127 @@
+package io.berth.registry.secrets;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.berth.authority.MasterKey;
+import io.berth.authority.MasterKeyFile;
+import io.berth.catalog.StoredSecret;
+import io.berth.code.SecretReference;
+import io.berth.control.ControlException;
+import io.berth.control.SecretClient;
+import io.berth.control.SecretSource.Document;
+import io.berth.control.SecretSource.Opened;
+import io.berth.control.SecretSource.Revision;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Encrypts values, and puts them into variables. A failure that only a person can remove has the
+ * status NOT_FOUND. No message shows a part of a value. Thread-safe.
+ */
+final class SecretVault {
+    /**
+     * With the manifest's 32 KiB, each variable stays below the 128 KiB that Linux passes to a
+     * program.
+     */
+    private static final int MAX_FUNCTION_BYTES = 96 << 10;
+
+    private final MasterKeyFile masterKey;
+    private final Store store;
+
+    /** Reads a file of the code store. */
+    interface Store {
+        byte[] get(String tenant, String digest) throws IOException;
+    }
+
+    SecretVault(final MasterKeyFile masterKey, final Store store) {
+        this.masterKey = masterKey;
+        this.store = store;
+    }
+
+    byte[] seal(final String tenant, final String name, final String value) throws IOException {
+        if (value.indexOf(0) >= 0 || value.getBytes(UTF_8).length > SecretClient.MAX_VALUE_BYTES) {
+            throw new IOException(
+                    "a secret is text of at most " + SecretClient.MAX_VALUE_BYTES + " bytes");
+        }
+        return key().seal(purpose(tenant, SecretReference.checkName(name)), value).getBytes(UTF_8);
+    }
+
+    Revision revision(final Document document, final long entries) throws IOException {
+        final Map<String, String> secrets = new HashMap<>();
+        if (!document.digest().isEmpty()) {
+            StoredSecret.allIn(store.get(document.tenant(), document.digest()))
+                    .forEach((name, secret) -> secrets.put(name, secret.archive()));
+        }
+        return new Revision(document, entries, secrets);
+    }
+
+    /**
+     * Replaces the references in the variables. The result's revision has only the secrets that
+     * they use.
+     */
+    Opened open(final Revision revision, final Map<String, String> variables) throws IOException {
+        final Map<SecretReference, String> parts = new HashMap<>();
+        final Map<String, String> used = new HashMap<>();
+        long bytes = 0;
+        for (final String text : variables.values()) {
+            for (final SecretReference reference : SecretReference.allIn(text)) {
+                if (!parts.containsKey(reference)) {
+                    parts.put(reference, partOf(revision, reference));
+                    used.put(reference.name(), revision.secrets().get(reference.name()));
+                }
+                bytes += parts.get(reference).getBytes(UTF_8).length;
+                if (bytes > MAX_FUNCTION_BYTES) {
+                    throw unusable(
+                            "the secrets of a function have at most "
+                                    + (MAX_FUNCTION_BYTES >> 10)
+                                    + " KiB in all: use fewer or shorter ones");
+                }
+            }
+        }
+        final Map<String, String> values = new HashMap<>(variables);
+        values.replaceAll((name, text) -> SecretReference.replaceIn(text, parts::get));
+        return new Opened(values, new Revision(revision.document(), revision.entries(), used));
+    }
+
+    private String partOf(final Revision revision, final SecretReference reference)
+            throws IOException {
+        final String tenant = revision.document().tenant();
+        final String name = reference.name();
+        if (!revision.secrets().containsKey(name)) {
+            throw unusable(StoredSecret.missing(tenant, name));
+        }
+        final String sealed = new String(store.get(tenant, revision.secrets().get(name)), UTF_8);
+        final String value;
+        try {
+            value = key().open(purpose(tenant, name), sealed);
+        } catch (final IOException ex) {
+            throw unusable(
+                    "the secret " + name + " cannot be decrypted, because " + ex.getMessage());
+        }
+        return reference
+                .partOf(value)
+                .orElseThrow(
+                        () ->
+                                unusable(
+                                        "the secret %s is not a JSON object with a text or number under the key %s: set it again"
+                                                .formatted(name, reference.key())));
+    }
+
+    private MasterKey key() throws ControlException {
+        try {
+            return masterKey.get();
+        } catch (final IOException ex) {
+            throw unusable(ex.getMessage());
+        }
+    }
+
+    /** A name has no space, so no two secrets have the same purpose. */
+    private static String purpose(final String tenant, final String name) {
+        return "secret " + name + ' ' + tenant;
+    }
+
+    private static ControlException unusable(final String reason) {
+        return new ControlException(ControlException.NOT_FOUND, reason);
+    }
+}
