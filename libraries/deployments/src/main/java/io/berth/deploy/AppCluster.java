@@ -3,6 +3,7 @@ package io.berth.deploy;
 import io.berth.aws.FunctionName;
 import io.berth.catalog.Catalog;
 import io.berth.catalog.LayerCatalog;
+import io.berth.catalog.SecretCatalog;
 import io.berth.catalog.SiteCatalog;
 import io.berth.catalog.StoredFunction;
 import io.berth.catalog.TenantStorage;
@@ -20,6 +21,7 @@ public final class AppCluster {
     final Consumer<String> notices;
     final EventClient events;
     public final AppCatalog apps;
+    public final SecretCatalog secrets;
     final LayerCatalog layers;
     final SiteCatalog sites;
 
@@ -32,6 +34,7 @@ public final class AppCluster {
         this.notices = notices;
         events = catalog.events.store;
         apps = new AppCatalog(catalog.storage, tenant);
+        secrets = new SecretCatalog(catalog, tenant);
         layers = new LayerCatalog(catalog.storage);
         sites = new SiteCatalog(catalog.storage, false);
         if (!catalog.storage.hasDocuments()) {

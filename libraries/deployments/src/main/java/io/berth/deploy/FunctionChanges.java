@@ -10,6 +10,7 @@ import io.berth.code.FunctionSetting;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
+import io.berth.code.SecretReference;
 import io.berth.concurrent.Await;
 import io.berth.events.EventStoreException;
 import io.berth.events.Page;
@@ -80,6 +81,7 @@ final class FunctionChanges {
         final FunctionSettings settings = settingsOf(live, spec);
         final Manifest now = exists ? cluster.catalog.files.manifest(settings) : null;
         final Manifest manifest = definitionOf(spec, settings, now).manifest();
+        plan.needSecrets(SecretReference.namesIn(manifest.secretVariables().values()));
         if (exists) {
             plan.update(
                     Plan.Phase.FUNCTIONS,
@@ -150,6 +152,9 @@ final class FunctionChanges {
         definition.handler = spec.handler();
         definition.region = spec.region();
         definition.environment = spec.environment();
+        if (now != null) {
+            definition.keepLiteralsOf(now);
+        }
         spec.settings().forEach((setting, value) -> setting.set(definition.fields, value));
         return definition;
     }

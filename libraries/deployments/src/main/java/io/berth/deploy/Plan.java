@@ -1,5 +1,6 @@
 package io.berth.deploy;
 
+import io.berth.catalog.StoredSecret;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,8 @@ public final class Plan {
     private final List<Change> changes = new ArrayList<>();
     private final Set<String> obstacles = new LinkedHashSet<>();
     private final List<Omission> omissions = new ArrayList<>();
+    private final Set<String> secrets = new TreeSet<>();
+    private final List<String> missingSecrets;
 
     /**
      * The order of the steps: nothing refers to a resource before it exists or after it is gone.
@@ -91,6 +95,11 @@ public final class Plan {
         final LayerChanges layers = new LayerChanges(this);
         layers.plan();
         new FunctionChanges(this, layers).plan();
+        missingSecrets = cluster == null ? List.copyOf(secrets) : cluster.secrets.missing(secrets);
+        if (cluster != null) {
+            missingSecrets.forEach(
+                    name -> obstacles.add(StoredSecret.missing(cluster.tenant, name)));
+        }
         // Functions and routes must be restored even if the event store has failed.
         Step.failureOf(new EventChanges(this)::plan).ifPresent(obstacles::add);
         new SiteChanges(this).plan();
@@ -115,6 +124,18 @@ public final class Plan {
     /** Returns what the template defines, but this cluster cannot have yet. */
     public List<Omission> omissions() {
         return List.copyOf(omissions);
+    }
+
+    /**
+     * Returns the secrets that the functions need and the cluster lacks. Without a cluster, all are
+     * missing.
+     */
+    public List<String> missingSecrets() {
+        return missingSecrets;
+    }
+
+    void needSecrets(final Set<String> names) {
+        secrets.addAll(names);
     }
 
     void leaveOut(final Position position, final Resource resource, final String reason) {

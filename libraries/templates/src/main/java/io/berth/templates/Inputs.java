@@ -1,6 +1,7 @@
 package io.berth.templates;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -12,6 +13,8 @@ import java.util.function.UnaryOperator;
  * @param parameters values by name, for the template's parameters and each {@link MissingValue}.
  * @param environment the variables that a Serverless file can refer to.
  * @param urlOfHost maps the label of a site or function URL to its URL, with a trailing slash.
+ * @param secrets the names of the tenant's secrets, which take precedence over a Serverless file's
+ *     fallbacks.
  */
 public record Inputs(
         String tenant,
@@ -20,4 +23,17 @@ public record Inputs(
         String region,
         Map<String, String> parameters,
         Map<String, String> environment,
-        UnaryOperator<String> urlOfHost) {}
+        UnaryOperator<String> urlOfHost,
+        Set<String> secrets) {
+    /** Creates inputs that know of no secret. */
+    public Inputs(
+            final String tenant,
+            final String name,
+            final String stage,
+            final String region,
+            final Map<String, String> parameters,
+            final Map<String, String> environment,
+            final UnaryOperator<String> urlOfHost) {
+        this(tenant, name, stage, region, parameters, environment, urlOfHost, Set.of());
+    }
+}

@@ -30,6 +30,7 @@ class EvaluationTest {
               IsLarge: !Equals [!Ref Size, 1024]
               IsLargeProd: !And [!Condition IsLarge, !Condition IsProd]
               Loop: !Not [!Condition Loop]
+              IsStored: !Equals [!Ref Stored, a]
             """;
     private static final String OTHERS =
             """
@@ -75,16 +76,37 @@ class EvaluationTest {
                     !Ref Table | <Table> [Table]
                     !Sub "${Queue} ${Named.Arn}" | <Queue> <Named.Arn> [Queue, Named.Arn]
                     !GetAtt FnRole.Arn | <FnRole.Arn> [FnRole.Arn]
-                    !Ref Stored | <Stored> [Stored]
+                    !Ref Stored | {{berth-secret:/shop/key}} []
+                    !Join [":", [a, !Sub "${Stored}@${Table}"]] | a:{{berth-secret:/shop/key}}@<Table> [Table]
+                    !Base64 {Ref: Stored} | <Stored> [Stored]
+                    !Select [0, !Split [",", !Ref Stored]] | <Stored> [Stored]
+                    !If [IsStored, a, b] | <Stored> [Stored]
+                    !Sub "{{resolve:ssm:${Stored}}}" | {{resolve:ssm:<Stored>}} [Stored]
                     !ImportValue shared-vpc | <shared-vpc> [shared-vpc]
-                    !Sub "x{{resolve:ssm:/${Stage}/key}}" | x<ssm:/dev/key> [ssm:/dev/key]
+                    !Sub "x{{resolve:ssm:/${Stage}/key}}" | x{{berth-secret:/dev/key}} []
+                    "{{resolve:ssm-secure:a:3}}:{{resolve:secretsmanager:b}}" | {{berth-secret:a}}:{{berth-secret:b}} []
+                    "{{resolve:secretsmanager:db:SecretString:user}}" | {{berth-secret:db:user}} []
+                    "{{resolve:secretsmanager:arn:aws:secretsmanager:eu-west-1:1:secret:db:SecretString:::}}" | {{berth-secret:db}} []
+                    "{{resolve:secretsmanager:db:::AWSPREVIOUS}}" | <secretsmanager:db:::AWSPREVIOUS> [secretsmanager:db:::AWSPREVIOUS]
                     """)
     void shouldEvaluateOrAsk(final String written, final String expected) {
         assertEquals(expected, variable(written));
     }
 
     @Test
+    void shouldAskForAStoredValueWhereNoSecretCanStand() {
+        assertEquals(
+                List.of("Stored", "ssm:flags"),
+                missing(
+                        read(
+                                HEAD
+                                        + FUNCTION
+                                        + "      Description: !Ref Stored\n      Environment: {Variables: {NODE_OPTIONS: '{{resolve:ssm:flags}}'}}\n")));
+    }
+
+    @Test
     void shouldTakeGivenValues() {
+        assertEquals("plain []", variable("!Ref Stored", "Stored=plain"));
         assertEquals(
                 "users []", variable("!If [IsProd, !Ref Table, x]", "Stage=prod", "Table=users"));
         assertEquals("$1\\ []", variable("'{{resolve:ssm:key}}'", "ssm:key=$1\\"));
@@ -132,7 +154,7 @@ class EvaluationTest {
     @Test
     void shouldNameLineAndCause() {
         assertEquals(
-                "t.yaml:21: the template has no parameter or resource Tabel: check its spelling",
+                "t.yaml:22: the template has no parameter or resource Tabel: check its spelling",
                 error(withVariable("!Ref Tabel")));
         assertEquals(
                 "t.yaml:12: the condition Loop depends on itself",

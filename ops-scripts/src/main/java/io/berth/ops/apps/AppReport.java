@@ -1,5 +1,6 @@
 package io.berth.ops.apps;
 
+import io.berth.catalog.StoredSecret;
 import io.berth.deploy.AppRecord;
 import io.berth.deploy.Plan;
 import io.berth.deploy.Release;
@@ -184,6 +185,24 @@ final class AppReport {
                                                 one.description(),
                                                 "option",
                                                 optionFor(one)))
+                        .toList());
+    }
+
+    void missingSecrets(final String tenant, final Plan plan) {
+        final List<String> names = plan.missingSecrets();
+        section(
+                plan.cluster == null ? "Secrets that the cluster must have" : "Missing secrets",
+                names.stream().map(name -> StoredSecret.command(tenant, name)).toList());
+        json.put(
+                "missingSecrets",
+                names.stream()
+                        .map(
+                                name ->
+                                        object(
+                                                "name",
+                                                name,
+                                                "command",
+                                                StoredSecret.command(tenant, name)))
                         .toList());
     }
 

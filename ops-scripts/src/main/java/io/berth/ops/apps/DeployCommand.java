@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -68,6 +69,7 @@ public final class DeployCommand extends AppCommand {
     private Application application;
 
     private Map<String, String> parameters;
+    private Set<String> secrets = Set.of();
     private AppRecord record;
     private LocalStart local;
     private volatile boolean hasStarted;
@@ -141,7 +143,7 @@ public final class DeployCommand extends AppCommand {
         final Map<String, String> values = new HashMap<>(remembered);
         values.putAll(answers);
         values.putAll(given);
-        application = source.read(tenant(), values, this::urlOfHost);
+        application = source.read(tenant(), values, secrets, this::urlOfHost);
         // A name that the template does not know is reported when it is given, and not remembered.
         parameters = new HashMap<>(values);
         parameters.keySet().removeIf(this::isUnknown);
@@ -150,7 +152,7 @@ public final class DeployCommand extends AppCommand {
                         Stream.of(parameters, given)
                                 .flatMap(map -> map.keySet().stream())
                                 .toList())) {
-            application = source.read(tenant(), values, this::urlOfHost);
+            application = source.read(tenant(), values, secrets, this::urlOfHost);
         }
     }
 
@@ -167,6 +169,7 @@ public final class DeployCommand extends AppCommand {
     private Map<String, String> recall(final AppCluster cluster) throws IOException {
         final String name = application.name();
         record = cluster.apps.read(name);
+        secrets = cluster.secrets.list().keySet();
         final Map<String, String> remembered =
                 source.remembers()
                         ? cluster.apps
@@ -294,6 +297,7 @@ public final class DeployCommand extends AppCommand {
                 Stream.concat(application.omissions().stream(), plan.omissions().stream())
                         .toList());
         report.missing(application.missing());
+        report.missingSecrets(tenant(), plan);
         report.section("Code that is not ready", packs.problems());
         // While values are missing, their placeholders would show up as obstacles.
         report.obstacles(application.missing().isEmpty() ? plan.obstacles() : List.of());

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -113,6 +114,7 @@ final class TemplateOptions {
     Application read(
             final String tenant,
             final Map<String, String> values,
+            final Set<String> secrets,
             final UnaryOperator<String> urlOfHost) {
         Checks.check(
                 name == null || name.strip().matches("[A-Za-z0-9][\\w-]{0,127}"),
@@ -126,7 +128,8 @@ final class TemplateOptions {
                         stripped(region),
                         Map.copyOf(values),
                         System.getenv(),
-                        urlOfHost));
+                        urlOfHost,
+                        secrets));
     }
 
     private static String stripped(final String text) {

@@ -2,6 +2,8 @@ package io.berth.templates.cloudformation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.code.SecretReference;
+import io.berth.templates.AwsSecrets;
 import io.berth.templates.MissingValue;
 import io.berth.templates.document.Dialect;
 import io.berth.templates.document.Node;
@@ -11,7 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +34,12 @@ final class Evaluator {
 
     private final Stack stack;
     private final Node mappings;
+
+    /**
+     * Whether the current value becomes a part of a function's variable as it is, so that it may be
+     * a secret.
+     */
+    private boolean allowsSecrets;
 
     Evaluator(final Stack stack, final Node mappings) {
         this.stack = stack;
@@ -56,8 +66,34 @@ final class Evaluator {
 
     /** Evaluates a whole value. */
     Value evaluate(final Node node) {
+        return allowingSecrets(false, () -> whole(node));
+    }
+
+    /**
+     * Evaluates a function's variable, in which values that AWS stores become references to
+     * secrets.
+     */
+    Value evaluateVariable(final Node node) {
+        final Value value = allowingSecrets(true, () -> whole(node));
+        // A reference stays unresolved if a secret is a part of its name.
+        return value.isKnown() && value.textOrEmpty().contains("{{resolve:")
+                ? evaluate(node)
+                : value;
+    }
+
+    private Value whole(final Node node) {
         final Set<MissingValue> needs = new LinkedHashSet<>();
         return new Value(withDynamicReferences(evaluate(node, needs), needs), needs);
+    }
+
+    private <T> T allowingSecrets(final boolean allows, final Supplier<T> evaluation) {
+        final boolean before = allowsSecrets;
+        allowsSecrets = allows;
+        try {
+            return evaluation.get();
+        } finally {
+            allowsSecrets = before;
+        }
     }
 
     /** Takes the branch of {@code Fn::If} and includes files, but leaves the inside unevaluated. */
@@ -146,7 +182,10 @@ final class Evaluator {
             return substitute(written, needs);
         }
         final Set<MissingValue> lacking = new LinkedHashSet<>();
-        final Node argument = evaluate(written, lacking);
+        final Node argument =
+                allowingSecrets(
+                        allowsSecrets && function.equals("Fn::Join"),
+                        () -> evaluate(written, lacking));
         needs.addAll(lacking);
         final boolean isJoinable =
                 function.equals("Fn::Join")
@@ -157,7 +196,7 @@ final class Evaluator {
         }
         // A parameter's or a mapping's value is evaluated too, so that its size is counted.
         return switch (function) {
-            case REF -> evaluate(stack.references().value(written, argument.text(), needs), needs);
+            case REF -> evaluate(reference(written, argument.text(), needs), needs);
             case "Fn::GetAtt" -> stack.references().value(written, attribute(argument), needs);
             case "Fn::Join" -> join(argument);
             case "Fn::Select" -> item(argument);
@@ -188,6 +227,14 @@ final class Evaluator {
                             ",");
             default -> throw written.error("Berth cannot evaluate the function " + function);
         };
+    }
+
+    private Node reference(final Node at, final String name, final Set<MissingValue> needs) {
+        final Optional<Node> form =
+                allowsSecrets ? stack.parameters().withSecrets(name) : Optional.empty();
+        return form.isPresent()
+                ? evaluate(form.get(), needs)
+                : stack.references().value(at, name, needs);
     }
 
     private Node text(final Node at, final String text) {
@@ -273,7 +320,7 @@ final class Evaluator {
                     final Node value =
                             variables.has(name)
                                     ? evaluate(variables.get(name), needs)
-                                    : stack.references().value(written, name, needs);
+                                    : reference(written, name, needs);
                     if (value.isList() || value.isMap()) {
                         throw written.error(
                                 "${" + name + "} must be text: use Fn::Join for a list");
@@ -282,18 +329,22 @@ final class Evaluator {
                 });
     }
 
-    /** Asks for each {@code {{resolve:…}}}, once its own parts are known. */
+    /** Resolves or asks for each {@code {{resolve:…}}}, once its own parts are known. */
     private Node withDynamicReferences(final Node node, final Set<MissingValue> needs) {
         if (!node.isScalar() || !needs.isEmpty() || !node.text().contains("{{resolve:")) {
             return node;
         }
-        return replace(
-                node,
-                DYNAMIC,
-                name ->
-                        stack.parameters()
-                                .ask(node, name, "a value that is stored in AWS", needs)
-                                .text());
+        return replace(node, DYNAMIC, name -> dynamic(node, name, needs));
+    }
+
+    private String dynamic(final Node at, final String name, final Set<MissingValue> needs) {
+        final Optional<SecretReference> secret =
+                allowsSecrets && stack.parameters().given(name) == null
+                        ? AwsSecrets.ofDynamic(name)
+                        : Optional.empty();
+        return secret.isPresent()
+                ? secret.get().toString()
+                : stack.parameters().ask(at, name, "a value that is stored in AWS", needs).text();
     }
 
     private Node replace(

@@ -2,6 +2,7 @@ package io.berth.templates.cloudformation;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.berth.templates.AwsSecrets;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
 import io.berth.templates.document.Dialect;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -71,6 +73,23 @@ final class Parameters {
                         });
         needs.addAll(value.missing());
         return value.node();
+    }
+
+    /**
+     * Returns the unevaluated form with secrets that replaces a parameter in a function's variable.
+     */
+    Optional<Node> withSecrets(final String name) {
+        if (!declares(name) || given.containsKey(name)) {
+            return Optional.empty();
+        }
+        final Node declaration = declared.get(name);
+        final Node preset = declaration.get("Default");
+        if (isStored(declaration) && !isList(declaration) && preset.isScalar()) {
+            return AwsSecrets.ofParameter(preset.text())
+                    .map(secret -> Node.text(preset.position(), secret.toString()));
+        }
+        return Optional.of(declaration.get(StackReader.IN_VARIABLE))
+                .filter(form -> !form.isAbsent());
     }
 
     private Node lookUp(final String name, final Set<MissingValue> needs) {

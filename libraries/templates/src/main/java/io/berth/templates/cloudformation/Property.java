@@ -1,5 +1,6 @@
 package io.berth.templates.cloudformation;
 
+import io.berth.code.SecretReference;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -150,7 +152,10 @@ final class Property {
 
     /** Uses the value, which may have placeholders. */
     Value use() {
-        final Value value = peek();
+        return use(peek());
+    }
+
+    private Value use(final Value value) {
         ask(value.missing());
         isUsed = true;
         return new Value(stack.rewritten(value.node()), value.missing());
@@ -181,9 +186,22 @@ final class Property {
 
     /** Returns a map of texts. */
     Map<String, String> textsByKey() {
+        return textsByKey(Property::peek);
+    }
+
+    /** Returns a function's variables, which may refer to secrets. */
+    Map<String, String> variables() {
+        return textsByKey(
+                entry ->
+                        SecretReference.isAllowedIn(entry.key)
+                                ? stack.evaluator().evaluateVariable(entry.written)
+                                : entry.peek());
+    }
+
+    private Map<String, String> textsByKey(final Function<Property, Value> evaluation) {
         final Map<String, String> texts = new LinkedHashMap<>();
         for (final Property entry : entries()) {
-            final Node value = entry.use().node();
+            final Node value = entry.use(evaluation.apply(entry)).node();
             if (!value.isAbsent()) {
                 texts.put(entry.key, value.text());
             }

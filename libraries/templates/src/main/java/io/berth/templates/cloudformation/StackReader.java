@@ -31,6 +31,12 @@ import java.util.Set;
  * routes and is reported, and so is a property or an event type that it does not know.
  */
 public final class StackReader {
+    /**
+     * The key with which another reader declares what a parameter without a value means in a
+     * function's variable.
+     */
+    public static final String IN_VARIABLE = "Berth::InVariable";
+
     private static final List<String> SECTIONS =
             List.of(
                     "AWSTemplateFormatVersion",

@@ -3,6 +3,7 @@ package io.berth.templates.serverless;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;
+import io.berth.templates.cloudformation.StackReader;
 import io.berth.templates.document.Node;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,6 +26,7 @@ final class Findings {
     private final Map<String, List<MissingValue>> unknowns = new LinkedHashMap<>();
     private final Map<String, MissingValue> missing = new LinkedHashMap<>();
     private final Set<String> direct = new HashSet<>();
+    private final Map<String, Node> inVariables = new HashMap<>();
     private final Map<Position, MissingValue> assumed = new HashMap<>();
     private final Set<Omission> omissions = new LinkedHashSet<>();
 
@@ -43,6 +46,25 @@ final class Findings {
         final String id = PREFIX + unknowns.size();
         unknowns.put(id, causes);
         return Nodes.ref(position, id);
+    }
+
+    /** Gives an unknown value the form, with secrets, that replaces it in a function's variable. */
+    Node withSecrets(final Node unknown, final Node form) {
+        inVariables.put(unknown.get("Ref").text(), form);
+        return unknown;
+    }
+
+    /** Returns what {@link #withSecrets} has given a node. */
+    Optional<Node> formOf(final Node node) {
+        return isUnknown(node)
+                ? Optional.ofNullable(inVariables.get(node.get("Ref").text()))
+                : Optional.empty();
+    }
+
+    /** Returns the declaration of a made-up parameter. */
+    Node declarationOf(final Position position, final String parameter) {
+        return Nodes.map(
+                position, "Type", "String", StackReader.IN_VARIABLE, inVariables.get(parameter));
     }
 
     /** Returns the values for lack of which a node is unknown, or none. */

@@ -136,7 +136,9 @@ final class GeneratedStack {
         final Map<String, Node> parameters = new LinkedHashMap<>(own.get("Parameters").entries());
         findings.parameters()
                 .forEach(
-                        name -> parameters.put(name, Nodes.map(root.position(), "Type", "String")));
+                        name ->
+                                parameters.put(
+                                        name, findings.declarationOf(root.position(), name)));
         template.put("Parameters", Node.map(root.position(), parameters));
         return Node.map(root.position(), template);
     }

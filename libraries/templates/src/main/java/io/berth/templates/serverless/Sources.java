@@ -1,6 +1,8 @@
 package io.berth.templates.serverless;
 
 import io.berth.aws.Arn;
+import io.berth.code.SecretReference;
+import io.berth.templates.AwsSecrets;
 import io.berth.templates.Inputs;
 import io.berth.templates.MissingValue;
 import io.berth.templates.Position;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -112,7 +115,7 @@ final class Sources {
             case "file" -> file(lookup);
             case "strToBool" -> bool(lookup);
             case "sls", "aws" -> builtIn(lookup);
-            case "ssm" -> ofAws(lookup, "a value in AWS Systems Manager");
+            case "ssm" -> ofSystemsManager(lookup);
             case "cf" -> ofAws(lookup, "an output of another stack");
             case "s3" -> ofAws(lookup, "the content of an object in S3");
             default -> unknown(lookup, "a variable whose source Berth does not know");
@@ -194,9 +197,16 @@ final class Sources {
         }
         final String name = cause.name() + (cause.name().endsWith(")") ? ":" : ".") + key;
         final Node ofUser = given(whole.position(), name);
-        return ofUser.isAbsent()
-                ? findings.unknown(whole.position(), name, cause.description())
-                : ofUser;
+        if (!ofUser.isAbsent()) {
+            return ofUser;
+        }
+        final Node part = findings.unknown(whole.position(), name, cause.description());
+        return findings.formOf(whole)
+                .map(form -> SecretReference.allIn(form.text()).get(0))
+                .filter(secret -> secret.key().isEmpty() && !key.isEmpty())
+                .flatMap(secret -> AwsSecrets.of(secret.name(), key))
+                .map(secret -> asSecret(part, secret))
+                .orElse(part);
     }
 
     private Node option(final Lookup lookup) {
@@ -287,6 +297,25 @@ final class Sources {
             case "sls:instanceId" -> unknown(lookup, "an ID for this deployment");
             default -> unknown(lookup, "a variable that Berth does not know");
         };
+    }
+
+    private Node ofSystemsManager(final Lookup lookup) {
+        final String description = "a value in AWS Systems Manager";
+        // Before version 3, "~true" asked for decryption.
+        final Optional<SecretReference> secret =
+                AwsSecrets.ofParameter(lookup.address().replaceFirst("~true$", ""))
+                        .filter(one -> !lookup.argument().contains("noDecrypt"))
+                        .filter(
+                                one ->
+                                        !lookup.hasFallback()
+                                                || inputs.secrets().contains(one.name()));
+        return secret.isPresent()
+                ? asSecret(unknown(lookup, description), secret.get())
+                : ofAws(lookup, description);
+    }
+
+    private Node asSecret(final Node unknown, final SecretReference secret) {
+        return findings.withSecrets(unknown, Node.text(unknown.position(), secret.toString()));
     }
 
     /** The framework takes the fallback for a value that the account lacks, as Berth does. */

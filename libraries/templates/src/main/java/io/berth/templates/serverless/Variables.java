@@ -117,6 +117,12 @@ final class Variables {
                     argument.isList() && !argument.items().isEmpty()
                             ? argument.items().get(0)
                             : argument;
+            if (findings.formOf(first).isPresent()) {
+                // Of these functions, only Fn::Sub leaves a secret as it is.
+                final Node result =
+                        findings.dependingOn(first.position(), findings.causesOf(first));
+                return map.has("Fn::Sub") ? findings.withSecrets(result, map) : result;
+            }
             if (findings.isUnknown(first)) {
                 return first;
             }
@@ -137,7 +143,15 @@ final class Variables {
             return values.get(0);
         }
         if (!causes.isEmpty()) {
-            return findings.dependingOn(user.position(), List.copyOf(causes));
+            final Node unknown = findings.dependingOn(user.position(), List.copyOf(causes));
+            final boolean hasSecrets =
+                    values.stream().anyMatch(one -> findings.formOf(one).isPresent())
+                            && values.stream()
+                                    .allMatch(one -> one.isScalar() || findings.isUnknown(one));
+            return hasSecrets
+                    ? findings.withSecrets(
+                            unknown, Nodes.map(user.position(), "Fn::Join", List.of("", values)))
+                    : unknown;
         }
         final StringBuilder text = new StringBuilder();
         for (final Node value : values) {

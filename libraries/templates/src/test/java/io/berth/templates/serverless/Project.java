@@ -13,12 +13,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A directory with a Serverless file, whose first two lines name the service and its provider. */
 final class Project {
     final Map<String, String> parameters = new HashMap<>();
+    final Set<String> secrets = new HashSet<>();
     final Map<String, String> environment = new HashMap<>();
     String stage;
 
@@ -47,7 +50,8 @@ final class Project {
                         null,
                         parameters,
                         environment,
-                        label -> "http://" + label + ".test/"));
+                        label -> "http://" + label + ".test/",
+                        secrets));
     }
 
     /** Reads a service whose {@code provider} has more keys, in flow style. */

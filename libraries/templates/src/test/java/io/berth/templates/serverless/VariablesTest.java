@@ -20,6 +20,7 @@ class VariablesTest {
               names: {dev: small, prod: large}
               list: [zero, one]
               all: ${file(conf/all.yml)}
+              db: ${ssm:/aws/reference/secretsmanager/db}
               unused: ${ssm:/unused}-${env:UNSET}-${vault:key}
             params:
               default: {colour: grey, size: 1}
@@ -71,6 +72,10 @@ class VariablesTest {
             ${ssm:/a, cf:stack.b, s3:bucket/c, 'fallback'}              | fallback
             \\${self:service} ${AWS::Region} ${a.b} $x                  | ${self:service} ${AWS::Region} ${a.b} $x
             !Sub ${self:service}-${AWS::Region}                         | shop-us-east-1
+            ${ssm:/shop/${sls:stage}/key}                               | {{berth-secret:/shop/dev/key}}
+            a:${ssm(eu-west-1):b~true}@${param:size}                    | a:{{berth-secret:b}}@1
+            !Sub ${ssm:a}-${AWS::Region}                                | {{berth-secret:a}}-us-east-1
+            ${self:custom.db.user}                                      | {{berth-secret:db:user}}
             ${env:UNSET, null}                                          |
             """)
     void shouldResolveAVariable(final String written, final String expected) {
@@ -82,7 +87,7 @@ class VariablesTest {
             delimiter = '|',
             textBlock =
                     """
-            ${ssm:/shop/${sls:stage}/key}     | ssm:/shop/dev/key
+            ${ssm:/${sls:stage}/keys~split}   | ssm:/dev/keys~split
             ${cf(eu-west-1):other.Url}        | cf(eu-west-1):other.Url
             ${file(conf.js):a, 'not used'}    | file(conf.js):a
             ${file(secrets.yml):KEY}          | file(secrets.yml):KEY
@@ -100,6 +105,27 @@ class VariablesTest {
         final Application with = project.read("", service(written));
         assertEquals("given", valueIn(with));
         assertEquals(List.of(), with.omissions());
+    }
+
+    @Test
+    void shouldPreferAParameterToASecretAndASecretToAFallback() {
+        project.secrets.add("a");
+        assertEquals(
+                "{{berth-secret:a}}", valueIn(project.read("", service("${ssm:a, 'fallback'}"))));
+        project.parameters.put("ssm:a", "given");
+        assertEquals("given", valueIn(project.read("", service("${ssm:a}"))));
+    }
+
+    @Test
+    void shouldAskOnlyForWhatNoSecretCanReplace() {
+        assertEquals(
+                List.of("env:UNSET"),
+                Project.missing(project.read("", service("${ssm:a}${env:UNSET}"))));
+        assertEquals(
+                List.of("ssm:a"), Project.missing(project.read("", service("!Base64 ${ssm:a}"))));
+        assertEquals(
+                List.of("ssm:a"),
+                Project.missing(project.read("timeout: '${ssm:a}'", service("${ssm:a}"))));
     }
 
     @Test
