@@ -20,6 +20,7 @@ import io.berth.ops.install.MemberSettings;
 import io.berth.ops.install.ServiceUser;
 import io.berth.registry.network.WorkerPaths;
 import io.berth.text.PlainText;
+import io.berth.tls.ClusterTls;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.PathProbe;
 import io.berth.transport.SessionPort;
@@ -144,7 +145,7 @@ public final class NetworkPaths {
             }
             final String name = PathTests.name("a " + group, address);
             try {
-                final ControlChannel control = new ControlChannel(address, cluster::identity);
+                final ControlChannel control = channelTo(address);
                 final PortList ports = PortList.ask(control);
                 if (found.isEmpty()) {
                     MemberEndpoints.parse(ports.members())
@@ -162,6 +163,12 @@ public final class NetworkPaths {
             }
         }
         return List.copyOf(found.values());
+    }
+
+    /** The cluster's CA also holds for the addresses that its nodes name. */
+    private ControlChannel channelTo(final String address) {
+        ClusterTls.of(IngressEndpoints.addresses(cluster.ingress())).extendTo(List.of(address));
+        return new ControlChannel(address, cluster::identity);
     }
 
     private boolean isExpected(final String endpoint) {
@@ -187,7 +194,7 @@ public final class NetworkPaths {
                     MemberSettings.members(
                             MemberEndpoints.parse(node.ports().members()), List.of())) {
                 if (isHere(member.ingress()) && !isLoopback(member.ingress())) {
-                    PortList.ask(new ControlChannel(member.ingress(), cluster::identity));
+                    PortList.ask(channelTo(member.ingress()));
                     return Optional.of(member.ingress());
                 }
             }
