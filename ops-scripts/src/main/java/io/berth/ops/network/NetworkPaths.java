@@ -30,22 +30,20 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tests the network paths of a cluster on the ports that it really uses. It needs no leader, except
@@ -107,7 +105,9 @@ public final class NetworkPaths {
 
     private List<String> run() {
         final List<Peer> nodes = find(NODE, cluster.ingress());
-        if (!nodes.isEmpty()) {
+        if (nodes.isEmpty() && broken.isEmpty()) {
+            broken.add("no path was tested, because every node refused the check");
+        } else if (!nodes.isEmpty()) {
             final AnyNode anyNode =
                     new AnyNode(
                             nodes.stream()
@@ -133,36 +133,55 @@ public final class NetworkPaths {
         return List.copyOf(broken);
     }
 
-    /** Returns the members of a group that respond. The first one names the others. */
+    /**
+     * Returns the members of a group that respond. The first one names the others, since the given
+     * list may be partial or outdated.
+     */
     private List<Peer> find(final String group, final String ingress) {
-        final Map<Integer, Peer> found = new TreeMap<>();
-        final Set<InetSocketAddress> asked = new HashSet<>();
-        final Deque<String> addresses = new ArrayDeque<>(IngressEndpoints.addresses(ingress));
-        while (!addresses.isEmpty()) {
-            final String address = addresses.remove();
-            if (!isExpected(address) || !asked.add(PathTests.address(address))) {
-                continue;
-            }
-            final String name = PathTests.name("a " + group, address);
-            try {
-                final ControlChannel control = channelTo(address);
-                final PortList ports = PortList.ask(control);
-                if (found.isEmpty()) {
-                    MemberEndpoints.parse(ports.members())
-                            .forEach(member -> addresses.add(member.ingress()));
-                }
-                found.put(ports.id(), new Peer(group, control, ports));
-            } catch (final ControlException older) {
-                notes.accept(
-                        "not tested: "
-                                + name
-                                + ", which may be older than 0.4: "
-                                + older.getMessage());
-            } catch (final IOException failure) {
-                broken.addAll(new PathTests(HERE, name).tcpFailed(address, failure).broken());
-            }
+        final Map<String, IOException> failures = new HashMap<>();
+        List<String> addresses = IngressEndpoints.addresses(ingress);
+        final Optional<Peer> first = ask(group, addresses, failures).findFirst();
+        if (first.isPresent()) {
+            addresses =
+                    MemberEndpoints.parse(first.get().ports().members()).stream()
+                            .map(MemberEndpoints::ingress)
+                            .toList();
         }
-        return List.copyOf(found.values());
+        final List<Peer> found = ask(group, addresses, failures).toList();
+        failures.keySet().retainAll(addresses);
+        failures.forEach(
+                (address, failure) -> {
+                    final String name = PathTests.name("a " + group, address);
+                    if (failure instanceof ControlException) {
+                        notes.accept(
+                                "not tested: "
+                                        + name
+                                        + ", which may be older than 0.4: "
+                                        + failure.getMessage());
+                    } else {
+                        broken.addAll(
+                                new PathTests(HERE, name).tcpFailed(address, failure).broken());
+                    }
+                });
+        return found;
+    }
+
+    private Stream<Peer> ask(
+            final String group,
+            final List<String> addresses,
+            final Map<String, IOException> failures) {
+        return addresses.stream()
+                .filter(address -> isExpected(address) && !failures.containsKey(address))
+                .flatMap(
+                        address -> {
+                            try {
+                                final ControlChannel control = channelTo(address);
+                                return Stream.of(new Peer(group, control, PortList.ask(control)));
+                            } catch (final IOException failure) {
+                                failures.put(address, failure);
+                                return Stream.empty();
+                            }
+                        });
     }
 
     /** The cluster's CA also holds for the addresses that its nodes name. */
