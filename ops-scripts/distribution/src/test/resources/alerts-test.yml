@@ -384,6 +384,16 @@ tests:
             exp_annotations: {summary: "Events have failed and are no longer retried. See berth events list."}
   - interval: 1m
     input_series:
+      - {series: 'berth_network_stalled_peers{cell="a", instance="bad"}', values: '0+0x57 1 0 0'}
+      - {series: 'berth_network_stalled_peers{cell="a", instance="good"}', values: '1 0+0x59'}
+    alert_rule_test:
+      - alertname: BerthLargeDatagramsLost
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, cell: a, instance: bad}
+            exp_annotations: {summary: "Large datagrams do not reach bad. Its log names the sender. See berth cluster check-network."}
+  - interval: 1m
+    input_series:
       - {series: 'berth_events_mapping_problems{cell="bad", instance="a"}', values: '1+0x60'}
       - {series: 'berth_events_mapping_problems{cell="good", instance="a"}', values: '0+0x58 1 1'}
     alert_rule_test:

@@ -20,6 +20,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is neither the leader nor an up-to-date follower. Its /ready endpoint gives the reason."
+      - alert: BerthLargeDatagramsLost
+        expr: max_over_time(berth_network_stalled_peers[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Large datagrams do not reach {{ $labels.instance }}. Its log names the sender. See berth cluster check-network."
       - alert: BerthNodeBehind
         expr: berth_node_commit_position_bytes < on (cell) group_left max by (cell) (berth_node_commit_position_bytes offset 2m)
         for: 5m
