@@ -1,20 +1,29 @@
 package io.berth.ops.cli;
 
+import io.berth.config.ConfigurationException;
+import io.berth.config.IngressEndpoints;
+import io.berth.config.KnownNodes;
 import io.berth.config.SettingsFile;
 import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.local.PropertiesFile;
 import io.berth.storage.PrivateFiles;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** The named clusters in {@code ~/.config/berth/cells}, as lines of {@code name = host:port,…}. */
 public final class ClustersFile {
+    /** Begins the names that {@code berth join} gives, which end in a part of the fingerprint. */
+    public static final String JOINED = "cluster-";
+
     private static final String DEFAULT = "default";
     private static final String DOMAINS = "domains";
     private static final String FORM =
@@ -62,7 +71,38 @@ public final class ClustersFile {
                                             : "the file lists "
                                                     + String.join(", ", cells.keySet())));
         }
-        return cells.containsKey(value) ? address(value, cells.get(value)) : address(name, value);
+        final String own = cells.containsKey(value) ? value : name;
+        final ClusterAddress address = address(own, cells.get(own));
+        if (own.matches(JOINED + "\\p{XDigit}{8}")) {
+            final KnownNodes nodes = KnownNodes.of(address.ingress());
+            nodes.onChange(() -> follow(own, nodes));
+        }
+        return address;
+    }
+
+    /**
+     * Stores a joined cluster's new addresses, so that commands still find it when all its first
+     * hosts are replaced.
+     */
+    private void follow(final String name, final KnownNodes nodes) {
+        try {
+            final Optional<Path> authority =
+                    ClusterTls.of(IngressEndpoints.addresses(nodes.configured())).authorityFile();
+            if (authority.isPresent()) {
+                ClusterTls.saveForUser(
+                        file.getParent(),
+                        nodes.current(),
+                        new TlsSettings(TlsSettings.Mode.REQUIRED, authority.get())
+                                .readAuthority());
+                PropertiesFile.update(
+                        file,
+                        Map.of(
+                                name,
+                                String.join(",", IngressEndpoints.addresses(nodes.current()))));
+            }
+        } catch (final IOException | ConfigurationException readOnly) {
+            // The next command learns the addresses again.
+        }
     }
 
     /**
@@ -97,7 +137,8 @@ public final class ClustersFile {
                     .filter(
                             one ->
                                     read().containsKey(one.getKey())
-                                            && named(one.getKey()).ingress().equals(ingress))
+                                            && List.of(ingress, KnownNodes.of(ingress).current())
+                                                    .contains(named(one.getKey()).ingress()))
                     .map(Map.Entry::getValue)
                     .findFirst()
                     .orElse("");

@@ -222,7 +222,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
         ClusterTls.saveForUser(KeyFinder.usersFile().getParent(), ingress, authority);
         if (roles.contains(HostRole.OPERATOR)) {
             final String name =
-                    "cluster-"
+                    ClustersFile.JOINED
                             + HexFormat.of()
                                     .formatHex(ClusterTls.fingerprint(authority), 0, Integer.BYTES);
             final boolean isDefault =

@@ -98,7 +98,15 @@ final class HostSetup {
         final List<String> lines = run(command, List.of());
         if (service == HostService.WORKER) {
             // These concern isolation, whereas a node's warnings concern only its speed.
-            lines.stream().filter(line -> line.startsWith("warning")).forEach(output::tell);
+            // The doctor runs outside the unit, and so misses what only the unit provides.
+            lines.stream()
+                    .filter(
+                            line ->
+                                    line.startsWith("warning")
+                                            && !(ServiceManager.hasSystemd()
+                                                    && line.contains("berth-worker.service")
+                                                    && !line.contains("(v1)")))
+                    .forEach(output::tell);
         }
         output.out().printf("The host passes 'berth %s'.%n", command);
     }

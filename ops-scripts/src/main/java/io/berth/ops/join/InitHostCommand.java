@@ -68,15 +68,10 @@ public final class InitHostCommand extends HostCommand {
         Checks.check(
                 roles.contains(HostRole.NODE),
                 "--roles must include node on a cluster's first host");
-        final String served =
-                HostNames.normalized(
-                        (domain == null
-                                        ? HostService.FRONT_END.stored(
-                                                        "berth.front.domain", "apps.internal")
-                                                .split(",")[0]
-                                        : domain)
-                                .strip()
-                                .replaceFirst("^(\\*\\.)+", ""));
+        final String given =
+                domain == null
+                        ? ""
+                        : HostNames.normalized(domain.strip().replaceFirst("^(\\*\\.)+", ""));
         final MasterKeyFile stored = new MasterKeyFile(HostFiles.masterKey());
         final MasterKey master = stored.exists() ? stored.get() : MasterKey.generate();
         final String authority = PemFile.format(master.authority());
@@ -91,7 +86,10 @@ public final class InitHostCommand extends HostCommand {
 
         HostFiles.writeMasterKey(HostFiles.masterKey(), master, output);
         prepare(roles, address, nodes.stream().map(HostAddress::toString).toList(), authority)
-                .start(served, domain != null, roles.contains(HostRole.FRONT_END) ? address : "");
+                .start(
+                        given.isEmpty() ? JoinMessages.DEFAULT_DOMAIN : given,
+                        domain != null,
+                        roles.contains(HostRole.FRONT_END) ? address : "");
 
         final Applicant self = Applicant.of(address, "", "", HostFiles.identities(roles));
         final byte[] fingerprint = ClusterTls.fingerprint(master.authority());
@@ -101,7 +99,7 @@ public final class InitHostCommand extends HostCommand {
                             master.seal(
                                     JoinMessages.INIT,
                                     new String(
-                                            Json.bytes(new Founding(served, List.of(self), tokens)),
+                                            Json.bytes(new Founding(given, List.of(self), tokens)),
                                             UTF_8));
                     return await(
                             () ->

@@ -37,6 +37,9 @@ final class Admissions {
      */
     private static final String FIRST_KEY = "operator";
 
+    /** More IDs would not fit into a note of the audit log. */
+    private static final int NOTED_TOKENS = 12;
+
     private final OwnNode node;
     private final FoundingFile file;
 
@@ -51,19 +54,20 @@ final class Admissions {
         if (hasHadLeader()) {
             publish();
             return node.withLeader(
-                    (leader, documents) ->
-                            admission(
-                                    host,
-                                    nodes(),
-                                    List.of(),
-                                    request.domain(),
-                                    store(request, leader, documents)));
+                    (leader, documents) -> {
+                        final KeyPlan keys = store(request, leader, documents);
+                        return admission(host, nodes(), List.of(), domainIn(documents), keys);
+                    });
         }
         final TokenLedger tokens = file.tokens();
         for (final StoredToken token : request.tokens()) {
             tokens.add(token);
         }
-        final Founding next = new Founding(request.domain(), file.hostsWith(host), tokens.all());
+        final Founding next =
+                new Founding(
+                        (request.domain().isEmpty() ? file.read() : request).domain(),
+                        file.hostsWith(host),
+                        tokens.all());
         final Admission admission = admission(host, next);
         file.write(next);
         return admission;
@@ -98,7 +102,7 @@ final class Admissions {
                 SETTINGS,
                 section -> {
                     section.put(DOMAIN, founding.domain());
-                    return "set-domain:" + founding.domain();
+                    return founding.domain().isEmpty() ? null : "set-domain";
                 });
         documents.change(
                 NameText.CLUSTER_TENANT,
@@ -107,10 +111,13 @@ final class Admissions {
                     for (final StoredToken token : founding.tokens()) {
                         new TokenLedger(section, Instant.now()).add(token);
                     }
-                    return "create-token:"
-                            + founding.tokens().stream()
-                                    .map(StoredToken::id)
-                                    .collect(Collectors.joining(":"));
+                    return founding.tokens().isEmpty()
+                            ? null
+                            : "create-token:"
+                                    + founding.tokens().stream()
+                                            .map(StoredToken::id)
+                                            .limit(NOTED_TOKENS)
+                                            .collect(Collectors.joining(":"));
                 });
         keys.orders().forEach(leader.keys()::change);
         return keys;
@@ -189,13 +196,7 @@ final class Admissions {
                     nodes.indexOf(replaced.ingress()),
                     host.address() + ':' + MemberEndpoints.port(replaced.ingress()));
         }
-        final Admission admission =
-                admission(
-                        host,
-                        nodes,
-                        List.of(),
-                        documents.read(NameText.CLUSTER_TENANT, SETTINGS).path(DOMAIN).asText(),
-                        keys);
+        final Admission admission = admission(host, nodes, List.of(), domainIn(documents), keys);
         if (isCheck) {
             return admission;
         }
@@ -255,6 +256,10 @@ final class Admissions {
                                     hosts()));
         }
         return found.get(0);
+    }
+
+    private static String domainIn(final TenantDocuments documents) throws IOException {
+        return documents.read(NameText.CLUSTER_TENANT, SETTINGS).path(DOMAIN).asText();
     }
 
     private List<String> nodes() {

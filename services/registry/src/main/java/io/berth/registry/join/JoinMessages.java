@@ -33,11 +33,16 @@ public final class JoinMessages {
     /** Runs a function, and returns a sentence in the field {@code result}. */
     public static final String TRIAL = "/join/trial";
 
+    public static final String DEFAULT_DOMAIN = "apps.internal";
+
     private static final String PURPOSE = "join";
 
     private JoinMessages() {}
 
-    /** What the first host knows of a new cluster until there is a leader. */
+    /**
+     * What the first host knows of a new cluster until there is a leader. In a request, an empty
+     * domain changes nothing.
+     */
     public record Founding(String domain, List<Applicant> hosts, List<StoredToken> tokens) {}
 
     /**
