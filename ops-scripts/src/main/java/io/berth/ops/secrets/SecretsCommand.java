@@ -163,6 +163,8 @@ public final class SecretsCommand {
                     surplus == null,
                     "other users can read a command line: type the value at the prompt, pipe it in, or use --from-file");
             super.prepare();
+            connection.handle(); // Nobody should type a value for a cluster that is not there.
+
             value = SecretInput.read(name, file, isExact);
         }
 
