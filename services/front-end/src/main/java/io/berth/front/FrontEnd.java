@@ -14,7 +14,7 @@ import io.berth.control.SelfRestart;
 import io.berth.events.EventClient;
 import io.berth.front.access.AccessLease;
 import io.berth.front.access.CertificateDirectory;
-import io.berth.front.access.ClusterKeys;
+import io.berth.front.access.ClusterAccessKeys;
 import io.berth.front.access.KeyAuthenticator;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
@@ -88,7 +88,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private final SpanSender spans;
 
     /** Null unless the front end uses the cluster's access keys. */
-    private final ClusterKeys clusterKeys;
+    private final ClusterAccessKeys clusterKeys;
 
     private final LeaderFeed feed;
     private final ClusterClients cell;
@@ -118,7 +118,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         health = new HealthRoutes(this, this::hasLeader, System::nanoTime);
         clusterKeys =
                 settings.usesClusterAccess()
-                        ? new ClusterKeys(
+                        ? new ClusterAccessKeys(
                                 new AccessLease(System::nanoTime),
                                 settings.accessKeys(),
                                 settings.revokedKeys())

@@ -11,7 +11,7 @@ import io.berth.control.SelfRestart;
 import io.berth.control.front.FrontEndPoll;
 import io.berth.control.front.FrontEndUpdate;
 import io.berth.errors.Errors;
-import io.berth.front.access.ClusterKeys;
+import io.berth.front.access.ClusterAccessKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class LeaderFeed implements AutoCloseable {
     private final FrontEndSettings settings;
     private final ClusterClients cluster;
     private final AnyNode nodes;
-    private final ClusterKeys keys;
+    private final ClusterAccessKeys keys;
 
     private final BooleanSupplier isReady;
     private final Consumer<String> log;
@@ -58,7 +58,7 @@ final class LeaderFeed implements AutoCloseable {
     LeaderFeed(
             final FrontEndSettings settings,
             final ClusterClients cluster,
-            final ClusterKeys keys,
+            final ClusterAccessKeys keys,
             final BooleanSupplier isReady,
             final Consumer<String> log) {
         this.settings = settings;

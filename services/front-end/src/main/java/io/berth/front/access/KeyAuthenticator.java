@@ -34,7 +34,7 @@ public final class KeyAuthenticator implements Authenticator {
 
     private final String linkCommand;
 
-    public KeyAuthenticator(final ClusterKeys keys, final Clock clock) {
+    public KeyAuthenticator(final ClusterAccessKeys keys, final Clock clock) {
         this.keys = keys::find;
         this.clock = clock;
         isInDoubt = keys::isInDoubt;

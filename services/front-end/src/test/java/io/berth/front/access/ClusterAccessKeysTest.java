@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ClusterKeysTest {
+class ClusterAccessKeysTest {
     private static final long S = 1_000_000_000L;
     private static final SharedKey KEY =
             new SharedKey("A", "shop", "a-secret-of-the-shop", false, "", 1, true);
@@ -27,13 +27,13 @@ class ClusterKeysTest {
     private long nowNs;
     private final AccessLease lease = new AccessLease(() -> nowNs);
     private RevokedKeys revoked;
-    private ClusterKeys keys;
+    private ClusterAccessKeys keys;
 
     @BeforeEach
     void createKeys() throws IOException {
         revoked = new RevokedKeys(dir.resolve("revoked"));
         keys =
-                new ClusterKeys(
+                new ClusterAccessKeys(
                         lease,
                         new AccessKeys(
                                 Files.writeString(

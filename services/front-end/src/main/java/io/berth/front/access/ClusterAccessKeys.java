@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * A front end's copy of the cluster's access keys, which it keeps only in memory, together with its
  * own files. Thread-safe.
  */
-public final class ClusterKeys {
+public final class ClusterAccessKeys {
     private final AccessLease lease;
     private final AccessKeys file;
     private final RevokedKeys revokedHere;
@@ -25,7 +25,7 @@ public final class ClusterKeys {
             Map<String, AccessKey> keys, Set<String> revoked, Set<String> undecrypted) {}
 
     /** {@code file} is null if the front end has no key file. */
-    public ClusterKeys(
+    public ClusterAccessKeys(
             final AccessLease lease, final AccessKeys file, final RevokedKeys revokedHere) {
         this.lease = lease;
         this.file = file;
