@@ -11,13 +11,16 @@ import io.berth.client.InvokeClientContext;
 import io.berth.client.protocol.EndReason;
 import io.berth.events.EventClient;
 import io.berth.events.EventState;
+import io.berth.node.disk.ArchiveCatalog;
 import io.berth.ops.admin.AdminSession;
+import io.berth.ops.cluster.ClusterBackup;
 import io.berth.ops.cluster.ClusterRestore;
 import io.berth.ops.cluster.EventRestore;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalKeys;
+import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Harness;
 import io.berth.transport.FreePorts;
 import io.berth.wire.AccessList;
@@ -35,6 +38,7 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -87,6 +91,45 @@ class ReleasedClusterTest {
 
             assertIsWhole(cluster, release, "second");
             assertEventsAreKept(cluster, release, "before the backup");
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void shouldShortenTheDatagramsOfAnOldClusterThroughABackup() throws IOException {
+        final Released release =
+                Released.afterFirst().stream()
+                        .filter(Released::hasEventStore)
+                        .findFirst()
+                        .orElseThrow();
+        final Path backup = directory.resolve("backup");
+        try (LocalCluster cluster = unpack(release)) {
+            start(cluster);
+            assertFrameLengthAfterBackup(1_408, cluster, backup);
+            cluster.stop();
+
+            final ClusterRestore restore = new ClusterRestore(cluster, line -> {});
+            final int epoch = restore.replace(backup);
+            new EventRestore(backup, false, line -> {}).replace(cluster);
+            restore.raise(epoch, Duration.ZERO);
+            start(cluster);
+
+            assertEventsAreKept(cluster, release, "before the backup", "after the backup");
+            assertFrameLengthAfterBackup(1_216, cluster, directory.resolve("second"));
+            assertEquals(
+                    "all tested paths work",
+                    Said.run("cluster check-network --dir", cluster.directory()).out().strip());
+        }
+    }
+
+    private static void assertFrameLengthAfterBackup(
+            final int expected, final LocalCluster cluster, final Path backup) throws IOException {
+        cluster.awaitEventStore(Harness.LIMIT);
+        new ClusterBackup(cluster, line -> {}).take(backup);
+        for (final LocalProcess process : List.of(cluster.node(0), cluster.eventMembers().get(0))) {
+            assertEquals(
+                    expected,
+                    ArchiveCatalog.frameLength(process.directory().resolve("data/archive")));
         }
     }
 
