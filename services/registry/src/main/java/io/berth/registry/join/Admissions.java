@@ -7,7 +7,7 @@ import io.berth.config.IngressEndpoints;
 import io.berth.control.ControlException;
 import io.berth.json.Json;
 import io.berth.node.member.MemberEndpoints;
-import io.berth.node.member.NodeAccess;
+import io.berth.node.member.Membership;
 import io.berth.registry.join.JoinMessages.Admission;
 import io.berth.registry.join.JoinMessages.Application;
 import io.berth.registry.join.JoinMessages.Founding;
@@ -18,7 +18,6 @@ import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.NameText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +42,13 @@ final class Admissions {
     private final OwnNode node;
     private final FoundingFile file;
 
+    /** Whether the node has started with a log, from an earlier run, a restore or a resize. */
+    private final boolean hadData;
+
     Admissions(final OwnNode node) {
         this.node = node;
         file = new FoundingFile(node.configuration().nodeDir());
+        hadData = Membership.hasData(node.configuration().nodeDir());
     }
 
     /** Admits the host of this node, and adds the tokens that {@code berth init} prints. */
@@ -74,8 +77,7 @@ final class Admissions {
     }
 
     private boolean hasHadLeader() {
-        return node.hasState()
-                || Files.exists(node.configuration().nodeDir().resolve(NodeAccess.KNOWN_FILE));
+        return node.hasState() || hadData;
     }
 
     /** Moves what was decided without a leader into the cluster. */
@@ -127,7 +129,7 @@ final class Admissions {
             throws ControlException {
         final KeyPlan keys = new KeyPlan(list);
         for (final Applicant host : founding.hosts()) {
-            keys.admit(host, false);
+            (host.has(HostRole.NODE) ? keys.reclaim(host) : keys).admit(host, false);
         }
         return keys;
     }

@@ -35,9 +35,7 @@ final class KeyPlan {
                                 + " was revoked: delete its file, and join with a new token");
             }
             if (retired.remove(grant.name()) && list.current(grant.name()) != null) {
-                // A rotation never leaves the cluster without an operator.
-                add(KeyOrder.rotate(grant.name(), grant.key()));
-                add(KeyOrder.withdraw(grant.name(), true));
+                takeOver(grant);
             } else if (known == null && list.current(grant.name()) != null) {
                 throw refusal(
                         "%s already has another key: if that one is lost, run 'berth keys withdraw %<s'"
@@ -52,6 +50,22 @@ final class KeyPlan {
             revoke(name);
         }
         return this;
+    }
+
+    /** Gives a host the names of its address, which a restored cluster may know with other keys. */
+    KeyPlan reclaim(final Applicant host) throws ControlException {
+        for (final Grant grant : host.grants()) {
+            if (list.find(grant.key()) == null && list.current(grant.name()) != null) {
+                takeOver(grant);
+            }
+        }
+        return this;
+    }
+
+    /** A rotation never leaves the cluster without an operator. */
+    private void takeOver(final Grant grant) throws ControlException {
+        add(KeyOrder.rotate(grant.name(), grant.key()));
+        add(KeyOrder.withdraw(grant.name(), true));
     }
 
     void revoke(final String name) throws ControlException {
