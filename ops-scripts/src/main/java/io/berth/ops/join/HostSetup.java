@@ -73,6 +73,7 @@ final class HostSetup {
                             + " --address "
                             + address,
                     workerOptions);
+            ServiceManager.startTmpService();
         }
         if (roles.contains(HostRole.FRONT_END)) {
             run(

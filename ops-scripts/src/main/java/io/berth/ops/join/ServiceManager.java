@@ -78,6 +78,17 @@ final class ServiceManager {
         }
     }
 
+    /** Starts the service that the worker's unit will start, so that an earlier check finds it. */
+    static void startTmpService() {
+        try {
+            if (hasSystemd()) {
+                run(List.of("systemctl", "start", "berth-tmp"));
+            }
+        } catch (final IOException ignored) {
+            // The worker runs without it, and the check warns about that.
+        }
+    }
+
     static void stop(final HostService service) throws IOException {
         if (hasSystemd()) {
             run(List.of("systemctl", "stop", service.unit()));
