@@ -73,6 +73,11 @@ public final class ControlServer implements AutoCloseable {
         routes = new RouteTable(() -> access.known(), this::hasCurrentKeys, ControlServer::reason);
         operator = new OperatorRoutes(configuration, log, restarts);
         operator.addTo(routes);
+        if (configuration.memberList().node().isPresent()) {
+            // An event store member on a new host knows no keys yet, and its refusal would fail an
+            // event.
+            routes.refuseOnlyByCurrentKeys();
+        }
         routes.announce(
                 () ->
                         configuration.memberList().roster().isEmpty()

@@ -35,6 +35,7 @@ public final class RouteTable implements HttpHandler {
     private final BooleanSupplier hasCaughtUp;
     private final Function<Exception, String> reason;
     private volatile Supplier<String> members = () -> null;
+    private volatile boolean refusesEarly = true;
 
     /**
      * @param reason turns the failure of a route into the one line that the client receives.
@@ -56,6 +57,14 @@ public final class RouteTable implements HttpHandler {
     /** Adds the members' addresses to every response, unless the supplier returns null. */
     public void announce(final Supplier<String> ingress) {
         members = ingress;
+    }
+
+    /**
+     * Responds that the service is busy to every key until it has caught up, for clients that take
+     * a refusal as final.
+     */
+    public void refuseOnlyByCurrentKeys() {
+        refusesEarly = false;
     }
 
     @Override
@@ -85,7 +94,9 @@ public final class RouteTable implements HttpHandler {
         // This check comes first, because the node may catch up after the key was accepted.
         final boolean isEarly = entry.login() == Login.CURRENT_KEY && !hasCaughtUp.getAsBoolean();
         final ControlRequest request =
-                new ControlRequest(exchange, gate.admit(exchange, keys.get()));
+                isEarly && !refusesEarly
+                        ? null
+                        : new ControlRequest(exchange, gate.admit(exchange, keys.get()));
         if (isEarly) {
             throw new ControlException(
                     ControlException.BUSY, "it has not caught up with the cluster yet");
