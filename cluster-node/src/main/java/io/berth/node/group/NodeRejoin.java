@@ -369,6 +369,7 @@ public final class NodeRejoin implements AutoCloseable {
             DurableFiles.write(fetching, new byte[0]);
         }
         fetchMost(external);
+        reportAtNs = System.nanoTime() + REPORT_NS;
         try (LogFetch fetch =
                 new LogFetch(
                         configuration,

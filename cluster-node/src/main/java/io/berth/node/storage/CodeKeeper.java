@@ -31,11 +31,18 @@ public final class CodeKeeper implements AutoCloseable {
     private static final long APPLY_POLL_MS = 20;
     private static final long JOIN_MS = 1_000;
 
+    /**
+     * How often a new node retries quietly, because the others refuse its key until it has
+     * enrolled.
+     */
+    private static final int ENROLMENT_LOOKS = 10;
+
     private final MemberContext ctx;
     private final CodeStore store;
     private final CodeClient others;
     private final BackgroundThread thread = new BackgroundThread("berth-code", JOIN_MS, this::run);
     private long snapshotCount = -1;
+    private long looksWithoutKey;
     private String told = "";
 
     private volatile boolean hasFetched;
@@ -101,8 +108,16 @@ public final class CodeKeeper implements AutoCloseable {
                 return false;
             }
 
-            tell(repair(roots()));
+            final boolean isEnrolled =
+                    !ctx.access().requiresKeys()
+                            || ctx.access().inForce().find(ctx.access().identity().publicKey())
+                                    != null;
+            final String problem = repair(roots());
             hasFetched = true;
+            if (!isEnrolled && !problem.isEmpty() && ++looksWithoutKey < ENROLMENT_LOOKS) {
+                return false;
+            }
+            tell(problem);
             if (snapshotCount != node.snapshotCount()) {
                 snapshotCount = node.snapshotCount();
                 store.onSnapshot();
