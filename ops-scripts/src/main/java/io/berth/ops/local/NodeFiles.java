@@ -150,7 +150,7 @@ public final class NodeFiles {
         final String name = file.getFileName().toString();
         return CodeKey.isFileName(name)
                 || name.matches(
-                        "cluster|archive|synced|code|replaced|restored-epoch|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
+                        "cluster|archive|synced|code|replaced|restored-(epoch|position)|resizing|resized|node\\.lock|recording\\.log|.*\\.(rec|catalog|dat)");
     }
 
     /**
