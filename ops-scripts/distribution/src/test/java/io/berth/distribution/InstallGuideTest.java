@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -196,8 +195,7 @@ class InstallGuideTest {
         return "10.0.0." + (hosts.indexOf(host) + 1);
     }
 
-    /** Returns the guide's first command that starts with these words, without its comment. */
     private String step(final String start) {
-        return find("(?m)^" + Pattern.quote(start) + "[^#\n]*", guide);
+        return Installation.step(guide, start);
     }
 }

@@ -103,4 +103,9 @@ final class Installation implements AutoCloseable {
         assertTrue(found.find(), () -> "no " + pattern + " in:\n" + text);
         return found.group();
     }
+
+    /** Returns a page's first command that starts with these words, without its comment. */
+    static String step(final String page, final String start) {
+        return find("(?m)^" + Pattern.quote(start) + "[^#\n]*", page);
+    }
 }

@@ -90,6 +90,16 @@ final class TestHost implements AutoCloseable {
                 "dpkg --install --force-depends --no-triggers --path-include='*' /run/berth.deb");
     }
 
+    /** Copies test resources into the home directory. */
+    void copy(final String... names) throws IOException {
+        for (final String name : names) {
+            run(
+                    "cat >%s <<'END'\n%sEND"
+                            .formatted(
+                                    name, Files.readString(Path.of("src/test/resources", name))));
+        }
+    }
+
     /** Starts a service as its unit would. */
     void start(final String service) {
         run(
