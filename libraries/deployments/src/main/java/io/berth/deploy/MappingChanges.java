@@ -108,12 +108,7 @@ final class MappingChanges {
                                     now.target().qualifiedName(),
                                     wanted.target().qualifiedName())
                             .name("batching", now.batching(), wanted.batching())
-                            .name(
-                                    wanted.filters().isEmpty()
-                                            ? "filters removed, so the function gets every record"
-                                            : "filters",
-                                    now.filters(),
-                                    wanted.filters())
+                            .name(filterChange(wanted), now.filters(), wanted.filters())
                             .name(
                                     "recursive loops through the queue are now stopped",
                                     false,
@@ -145,6 +140,12 @@ final class MappingChanges {
         if (cluster != null && spec.source().kind() == Broker.Kind.SQS) {
             cluster.events.checkQueue(cluster.tenant, spec.source().address());
         }
+    }
+
+    private static String filterChange(final Mapping wanted) {
+        return wanted.filters().isEmpty()
+                ? "filters removed, so the function gets every record"
+                : "filters";
     }
 
     private void checkFilters(final Mapping wanted) {

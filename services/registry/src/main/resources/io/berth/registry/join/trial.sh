@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The function that 'berth init' and 'berth join' call. It needs only bash, which every host of Berth has.
-set -eu
+set -euo pipefail
 
 # Sends a request without a body to the Runtime API, and keeps the ID of the invocation in $id.
 request() {
