@@ -74,7 +74,7 @@ public final class NodeMoves {
     public String replace(final int nodeId, final String newHost, final PublicKey newNodeKey)
             throws IOException {
         final String host = literal(newHost);
-        synchronized (NodeMoves.class) {
+        synchronized (node) {
             final Roster known = examine(nodeId, host, newNodeKey);
             configuration
                     .memberList()
