@@ -169,7 +169,17 @@ class JoinedClusterTest {
         createHosts(2);
         final TestHost server = hosts.get(0);
         final TestHost worker = hosts.get(1);
-        assertHas(setUp(server, "berth init", true), RAN, "master.key to a safe place");
+        server.run("ip address add 10.0.0.88/24 dev eth0");
+        setUp(server, "berth init --hosts 10.0.0.88,10.0.0.66,10.0.0.67", true);
+        server.run("ip address delete 10.0.0.88/24 dev eth0; chmod 644 /etc/berth/master.key");
+        assertHas(
+                setUp(server, "berth init --hosts 10.0.0.1", true),
+                RAN,
+                "master.key to a safe place");
+        assertEquals(
+                "600\n",
+                server.run(
+                        "grep -rF 10.0.0.88 /etc/berth || true; stat -c %a /etc/berth/master.key"));
         final String expired =
                 find(TOKEN, server.run("berth token create --role worker --valid 1s"));
         final String token = find(TOKEN, server.run("berth token create --role worker"));
@@ -202,7 +212,10 @@ class JoinedClusterTest {
                 server.run("berth workers list; berth token list"),
                 "worker-10.0.0.2 .*ACTIVE",
                 " 1 of 1");
-        assertHas(server.run("berth init"), RAN);
+        assertHas(
+                server.run("berth init; cat .config/berth/domains"),
+                RAN,
+                "=https://apps.internal:9000");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.berth.ops.install.ServiceUser;
 import io.berth.ops.setup.SetUpCommand;
 import io.berth.registry.join.HostRole;
 import io.berth.storage.DurableFiles;
+import io.berth.storage.PrivateFiles;
 import io.berth.tls.PemFile;
 import io.berth.wire.Identity;
 import java.io.IOException;
@@ -118,6 +119,8 @@ final class HostFiles {
             throws IOException {
         HostSettings.makeDirectories(file.getParent());
         new MasterKeyFile(file).create(key);
+        // A copy by hand has the mode that the umask gave it.
+        PrivateFiles.closeToGroupAndOthers(file);
         SetUpCommand.serviceUser(output).give(file);
     }
 

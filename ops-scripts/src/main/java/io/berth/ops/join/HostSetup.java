@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.errors.Failure;
 import io.berth.front.FrontEndSettings;
+import io.berth.isolation.ServiceEndpoints;
 import io.berth.metrics.HttpAddress;
 import io.berth.node.member.Membership;
 import io.berth.ops.cli.Output;
@@ -80,7 +81,8 @@ final class HostSetup {
                     "front-end init" + common,
                     List.of(
                             "--http",
-                            HostService.FRONT_END.stored(
+                            moved(
+                                    HostService.FRONT_END,
                                     HttpAddress.KEY,
                                     address + ':' + FrontEndSettings.DEFAULT_PORT)));
         }
@@ -148,7 +150,10 @@ final class HostSetup {
                         replacesDomain ? domain : null,
                         domain.isEmpty() ? null : domain);
             } else if (service == HostService.WORKER && !frontEnd.isEmpty()) {
-                settings.set("berth.worker.endpoint.url", null, urlOf(frontEnd));
+                settings.set(
+                        ServiceEndpoints.FRONT_END,
+                        moved(service, ServiceEndpoints.FRONT_END, urlOf(frontEnd)),
+                        null);
             }
             settings.write(draft -> {});
             if (!PropertiesFile.read(service.file()).equals(before.get(service))
@@ -170,6 +175,21 @@ final class HostSetup {
                         "this host has no systemd, so nothing starts these services after a reboot");
             }
         }
+    }
+
+    /**
+     * Returns a setting's stored value, unless it has none or has the default for the node's
+     * previous address.
+     */
+    private String moved(final HostService service, final String key, final String usual) {
+        final String former =
+                before.getOrDefault(HostService.NODE, Map.of())
+                        .getOrDefault(HttpAddress.KEY, address)
+                        .replaceFirst(":\\d+$", "");
+        final String stored = service.stored(key, usual);
+        final boolean hasMoved =
+                !HostService.NODE.stored(HttpAddress.KEY, "").startsWith(former + ':');
+        return hasMoved && stored.equals(usual.replace(address, former)) ? usual : stored;
     }
 
     static String urlOf(final String host) {

@@ -8,7 +8,6 @@ import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.WritingCommand;
-import io.berth.storage.PrivateFiles;
 import io.berth.tls.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ public final class MasterKeyCommand extends WritingCommand {
                             + file);
             final MasterKey key = isNew ? MasterKey.generate() : new MasterKeyFile(file).get();
             HostFiles.writeMasterKey(file, key, output);
-            PrivateFiles.closeToGroupAndOthers(file);
+
             HostFiles.writeAuthority(directory, PemFile.format(key.authority()));
             out.printf(
                     "%s the master key. All nodes need the same one, and all hosts need %s%n%s%n",

@@ -266,7 +266,7 @@ public final class RoutesCommand {
             report.site().hosts().forEach(out::println);
             if (!report.site().hosts().isEmpty()) {
                 output.tell(
-                        ("berth: a custom host is served once an operator assigns it to the tenant, in the file that the front ends' berth.front.hosts names,"
+                        ("berth: a custom host is served once an operator assigns it to the tenant: with 'berth domains assign', or in the file that the front ends' berth.front.hosts names,"
                                         + " with a line such as '%s = %s'; a line that begins with '*.' assigns all hosts below a domain")
                                 .formatted(
                                         added.isEmpty()

@@ -54,6 +54,22 @@ class ConnectOptionsTest {
         assertTrue(options("").isLocal());
     }
 
+    @Test
+    void shouldKeepTheDefaultClusterAndFindTheDomainOfAJoinedOne() throws IOException {
+        cells("prod = a:1");
+        assertFalse(
+                new ClustersFile(Map.of("HOME", home.toString()))
+                        .put(
+                                "cluster-0123abcd",
+                                "[fd00:0:0:0:0:0:0:7]:20110",
+                                "https://apps.internal:9000"));
+
+        assertEquals("0=a:1", options("").handle().ingress());
+        assertEquals("", options("").domain());
+        assertEquals(
+                "https://apps.internal:9000", options("", "--cell", "cluster-0123abcd").domain());
+    }
+
     private Path cells(final String text) throws IOException {
         return Files.writeString(
                 Files.createDirectories(home.resolve(".config/berth")).resolve("cells"), text);

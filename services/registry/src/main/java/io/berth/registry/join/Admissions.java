@@ -69,7 +69,7 @@ final class Admissions {
         final Founding next =
                 new Founding(
                         (request.domain().isEmpty() ? file.read() : request).domain(),
-                        file.hostsWith(host),
+                        file.hostsWith(host, hosts()),
                         tokens.all());
         final Admission admission = admission(host, next);
         file.write(next);
@@ -103,8 +103,12 @@ final class Admissions {
                 NameText.CLUSTER_TENANT,
                 SETTINGS,
                 section -> {
-                    section.put(DOMAIN, founding.domain());
-                    return founding.domain().isEmpty() ? null : "set-domain";
+                    // A single node may lead before the first request of its host arrives.
+                    final String stored = section.path(DOMAIN).asText();
+                    final String kept = stored.isEmpty() ? JoinMessages.DEFAULT_DOMAIN : stored;
+                    final String domain = founding.domain().isEmpty() ? kept : founding.domain();
+                    section.put(DOMAIN, domain);
+                    return domain.equals(stored) ? null : "set-domain";
                 });
         documents.change(
                 NameText.CLUSTER_TENANT,
@@ -170,7 +174,7 @@ final class Admissions {
             memberOf(host);
         }
         final Founding next =
-                new Founding(file.read().domain(), file.hostsWith(host), tokens.all());
+                new Founding(file.read().domain(), file.hostsWith(host, hosts()), tokens.all());
         final Admission admission = admission(host, next);
         if (isCheck) {
             return admission;

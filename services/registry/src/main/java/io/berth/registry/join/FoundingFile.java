@@ -41,16 +41,19 @@ final class FoundingFile {
     }
 
     /**
-     * Returns the hosts with this one. A node's host that was installed again takes its own place.
+     * Returns the hosts with this one, and without the nodes that it or a corrected {@code --hosts}
+     * has displaced.
      */
-    List<Applicant> hostsWith(final Applicant host) throws IOException {
+    List<Applicant> hostsWith(final Applicant host, final List<String> nodeHosts)
+            throws IOException {
         final List<Applicant> hosts = new ArrayList<>(read().hosts());
         hosts.removeIf(
                 known ->
                         known.equals(host)
                                 || known.has(HostRole.NODE)
-                                        && host.has(HostRole.NODE)
-                                        && known.address().equals(host.address()));
+                                        && (!nodeHosts.contains(known.address())
+                                                || host.has(HostRole.NODE)
+                                                        && known.address().equals(host.address())));
         hosts.add(host);
         return hosts;
     }
