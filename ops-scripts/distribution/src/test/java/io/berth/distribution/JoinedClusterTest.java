@@ -220,7 +220,7 @@ class JoinedClusterTest {
 
     @Test
     @Tag("release")
-    void shouldRestoreABackupOnAFreshHostWithTheMasterKey() throws IOException {
+    void shouldRestoreABackupOnAFreshHostAndKeepItThroughAPurge() throws IOException {
         createHosts(1);
         operator = hosts.get(0);
         setUp(operator, "berth init", true);
@@ -242,6 +242,10 @@ class JoinedClusterTest {
                 "succeeded");
         operator.await(step("berth events resume") + "; echo succeeded", "succeeded");
         assertHas(setUp(operator, step("berth init"), true), RAN);
+        stopServices();
+        operator.run("dpkg --purge berth");
+        operator.install();
+        assertHas(setUp(operator, "berth init", true), RAN);
 
         assertEquals(
                 "" + SECRET.length(),

@@ -7,6 +7,7 @@ import io.berth.authority.MasterKeyFile;
 import io.berth.client.transport.KeyFinder;
 import io.berth.front.FrontEndSettings;
 import io.berth.node.member.MemberEndpoints;
+import io.berth.node.member.Membership;
 import io.berth.node.member.NodeAccess;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.Output;
@@ -35,8 +36,17 @@ final class HostFiles {
 
     private HostFiles() {}
 
-    static Path nodeDirectory() {
+    private static Path nodeDirectory() {
         return Path.of(HostService.NODE.stored("berth.node.dir", "/var/lib/berth/node"));
+    }
+
+    /**
+     * Whether the node has both a log and its list of nodes. Purging the package removes only the
+     * list.
+     */
+    static boolean hasFixedNodes() {
+        return HostService.NODE.stored(MemberEndpoints.KEY, null) != null
+                && Membership.hasData(nodeDirectory());
     }
 
     static Path masterKey() {

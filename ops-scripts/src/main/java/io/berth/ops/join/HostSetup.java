@@ -6,7 +6,6 @@ import io.berth.errors.Failure;
 import io.berth.front.FrontEndSettings;
 import io.berth.isolation.ServiceEndpoints;
 import io.berth.metrics.HttpAddress;
-import io.berth.node.member.Membership;
 import io.berth.ops.cli.Output;
 import io.berth.ops.cli.RunsCommands;
 import io.berth.ops.install.HostSettings;
@@ -59,7 +58,7 @@ final class HostSetup {
         if (!services.isEmpty()) {
             HostFiles.writeAuthority(ServiceUser.SETTINGS, authority);
         }
-        if (roles.contains(HostRole.NODE) && !Membership.hasData(HostFiles.nodeDirectory())) {
+        if (roles.contains(HostRole.NODE) && !HostFiles.hasFixedNodes()) {
             // Nobody gets this key. It closes a new cluster until its hosts' keys are authorised.
             final String firstKey =
                     HostService.NODE.stored(

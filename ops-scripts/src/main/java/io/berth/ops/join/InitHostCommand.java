@@ -7,7 +7,6 @@ import io.berth.authority.MasterKeyFile;
 import io.berth.control.ControlChannel;
 import io.berth.json.Json;
 import io.berth.node.member.MemberEndpoints;
-import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.install.HostAddress;
@@ -160,7 +159,7 @@ public final class InitHostCommand extends HostCommand {
                 given.size() <= MAX_NODES && Set.copyOf(given).size() == given.size(),
                 "--hosts takes up to " + MAX_NODES + " different hosts");
         Checks.check(
-                given.equals(stored) || !Membership.hasData(HostFiles.nodeDirectory()),
+                given.equals(stored) || !HostFiles.hasFixedNodes(),
                 "this host already has a cluster with other hosts: omit --hosts, or use 'berth cluster resize'");
         if (given.size() % 2 == 0) {
             output.warn(
