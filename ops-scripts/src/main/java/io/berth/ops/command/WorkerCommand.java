@@ -6,7 +6,6 @@ import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.HelpCommand;
-import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.cli.Subcommands;
 import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.install.HostAddress;
@@ -14,6 +13,7 @@ import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
 import io.berth.ops.network.PortTable.Opening;
 import io.berth.ops.setup.SetUpCommand;
+import io.berth.ops.setup.WorkerOptions;
 import io.berth.wire.Identity;
 import io.berth.wire.NodeProof;
 import io.berth.worker.WorkerContext;
@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -74,25 +75,7 @@ public final class WorkerCommand {
                                 + " the route to the nodes, port 20210).")
         private String address;
 
-        @Option(
-                names = "--memory",
-                paramLabel = "MB",
-                converter = MegabytesConverter.class,
-                description =
-                        "Memory that the worker offers to sandboxes (default: three quarters of the host's memory, leaving at least 1024).")
-        private Integer memoryMb;
-
-        @Option(
-                names = "--zone",
-                paramLabel = "N",
-                description = "The worker's failure zone, 0 to 63 (default: 0).")
-        private Integer zone;
-
-        @Option(
-                names = "--labels",
-                paramLabel = "LABEL,…",
-                description = "Labels that functions can require.")
-        private String labels;
+        @Mixin private WorkerOptions options;
 
         JoinCommand() {
             super("worker");
@@ -111,9 +94,9 @@ public final class WorkerCommand {
             final String worker = settings.set("berth.worker.name", name, null);
             settings.set("berth.cluster.ingress", ingress, null);
             settings.set(ENDPOINT, self, null);
-            settings.set("berth.worker.memory.mb", memoryMb, defaultMemoryMb(settings));
-            settings.set("berth.worker.zone", zone, null);
-            settings.set("berth.worker.labels", labels, null);
+            settings.set("berth.worker.memory.mb", options.memoryMb, defaultMemoryMb(settings));
+            settings.set("berth.worker.zone", options.zone, null);
+            settings.set("berth.worker.labels", options.labels, null);
             final Path key = directory(settings, "berth.worker.key", "worker.key");
             final Path code = directory(settings, "berth.worker.code.dir", "code");
             final Path logs = directory(settings, LOGS, "functions");

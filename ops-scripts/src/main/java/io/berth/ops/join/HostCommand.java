@@ -14,13 +14,13 @@ import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.NodeStartException;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ClustersFile;
-import io.berth.ops.cli.MegabytesConverter;
 import io.berth.ops.cli.RunsCommands;
 import io.berth.ops.cli.WritingCommand;
 import io.berth.ops.network.NetworkPaths;
 import io.berth.ops.network.PortTable;
 import io.berth.ops.output.Choices;
 import io.berth.ops.setup.SetUpCommand;
+import io.berth.ops.setup.WorkerOptions;
 import io.berth.registry.join.HostRole;
 import io.berth.registry.join.JoinMessages;
 import io.berth.registry.join.JoinMessages.Admission;
@@ -33,11 +33,10 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -57,25 +56,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                     "What this host runs: node, worker, front-end (default: all that the token allows; for init, all).")
     private List<String> roleNames = List.of();
 
-    @Option(
-            names = "--memory",
-            paramLabel = "MB",
-            converter = MegabytesConverter.class,
-            description =
-                    "Memory that the worker offers to sandboxes (default: three quarters of the host's memory, leaving at least 1024).")
-    private Integer memoryMb;
-
-    @Option(
-            names = "--zone",
-            paramLabel = "N",
-            description = "The worker's failure zone, 0 to 63 (default: 0).")
-    private Integer zone;
-
-    @Option(
-            names = "--labels",
-            paramLabel = "LABEL,…",
-            description = "The worker's labels, which functions can require.")
-    private String labels;
+    @Mixin private WorkerOptions worker;
 
     @Option(
             names = "--wait",
@@ -130,21 +111,12 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
             roles.add(HostRole.OPERATOR);
         }
         Checks.check(
-                roles.contains(HostRole.WORKER) || workerOptions().isEmpty(),
+                roles.contains(HostRole.WORKER) || worker.arguments().isEmpty(),
                 "--memory, --zone and --labels apply only to a worker");
         Checks.check(
                 HostService.of(roles).isEmpty() || SetUpCommand.serviceUser(output).isAvailable(),
                 "run this as root, on a host where Berth is installed with its user berth");
         return roles;
-    }
-
-    private List<String> workerOptions() {
-        return Stream.of(
-                        memoryMb == null ? null : "--memory=" + memoryMb,
-                        zone == null ? null : "--zone=" + zone,
-                        labels == null ? null : "--labels=" + labels)
-                .filter(Objects::nonNull)
-                .toList();
     }
 
     final HostSetup prepare(
@@ -160,7 +132,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                 roles.contains(HostRole.FRONT_END));
         out.println();
         final HostSetup setup = new HostSetup(berth, output, roles, address);
-        setup.prepare(nodes, authority, workerOptions());
+        setup.prepare(nodes, authority, worker.arguments());
         return setup;
     }
 
