@@ -2,10 +2,13 @@ package io.berth.build;
 
 import io.berth.code.FileTrees;
 import io.berth.code.SourceTree;
+import io.berth.config.TextFile;
 import io.berth.json.Json;
 import io.berth.storage.Sha256;
 import io.berth.templates.CodeSpec;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -157,14 +160,29 @@ public final class ImageContext {
         }
         return new CodeSpec.Dockerfile(
                 context,
-                Files.copy(source.file(), directory.resolve("Dockerfile")),
+                Files.write(directory.resolve("Dockerfile"), contentOf(source.file())),
                 source.options());
+    }
+
+    /** The tools read only UTF-8, whereas Windows PowerShell writes UTF-16. */
+    private static byte[] contentOf(final Path dockerfile) throws IOException {
+        final byte[] bytes = Files.readAllBytes(dockerfile);
+        try {
+            return TextFile.text(bytes).getBytes(StandardCharsets.UTF_8);
+        } catch (final CharacterCodingException otherEncoding) {
+            return bytes;
+        }
     }
 
     /** Returns a digest of the original or of a copy, which depends on no path of this machine. */
     String digestOf(final CodeSpec.Dockerfile build, final String architecture) throws IOException {
         final MessageDigest digest = Sha256.start();
-        digest.update(Json.bytes(List.of(architecture, build.options(), Sha256.of(build.file()))));
+        digest.update(
+                Json.bytes(
+                        List.of(
+                                architecture,
+                                build.options(),
+                                Sha256.of(contentOf(build.file())))));
         for (final Path entry : entries) {
             final Path path = build.context().resolve(entry);
             final String content =

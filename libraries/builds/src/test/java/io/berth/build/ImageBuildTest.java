@@ -11,6 +11,7 @@ import io.berth.code.RuntimeLabels;
 import io.berth.storage.Sha256;
 import io.berth.templates.CodeSpec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,6 +119,18 @@ class ImageBuildTest {
         assertTrue(
                 Files.readString(dir.resolve("arguments"))
                         .contains("--platform=linux/amd64 --no-cache --target=final"));
+    }
+
+    @Test
+    void shouldGiveTheToolUtf8IfTheDockerfileIsInUtf16() throws IOException {
+        final String text = "FROM scratch\r\nLABEL city=Zürich\r\n";
+        Files.writeString(source().file(), text, StandardCharsets.UTF_16);
+        final Path copy = Files.createDirectory(dir.resolve("copy"));
+        assertEquals(text, Files.readString(new ImageContext(source()).copyTo(copy).file()));
+
+        offer("docker", "");
+        assertTrue(builds());
+        assertFalse(builds());
     }
 
     @Test
