@@ -70,8 +70,9 @@ final class RegistryHttp {
         } catch (final HttpTimeoutException late) {
             throw new IOException(origin + " did not respond in time: try again", late);
         } catch (final ConnectException refused) {
+            // A command tries TLS first, so the scheme need not be the registry's.
             throw new IOException(
-                    origin
+                    origin.replaceFirst("^\\w+://", "")
                             + " is unknown or refuses the connection: check the name, and that the registry runs",
                     refused);
         } catch (final SSLException failure) {

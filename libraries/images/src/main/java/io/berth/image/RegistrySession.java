@@ -212,7 +212,11 @@ final class RegistrySession {
                                 case 404 ->
                                         " does not have it "
                                                 + detail
-                                                + ": check its name and its tag, or push it";
+                                                + ": check the name %s and the %s %s, or push it"
+                                                        .formatted(
+                                                                image.name(),
+                                                                image.isPinned() ? "digest" : "tag",
+                                                                image.version());
                                 case 429 ->
                                         " limits the rate of pulls " + detail + ": try again later";
                                 default ->

@@ -220,6 +220,25 @@ class RegistriesTest {
     }
 
     @Test
+    void shouldNameTheTagThatItHasAssumed() {
+        registry.fault = it -> respond(it, 404, new byte[0]);
+        assertRefused(registry.host() + "/app and the tag latest", () -> resolve("app", ""));
+    }
+
+    @Test
+    void shouldNameAStoppedRegistryWithoutAScheme() {
+        final String host = registry.host();
+        registry.close();
+        assertRefused(
+                ": " + host + " is unknown or refuses",
+                () ->
+                        UserImages.pull(
+                                ImageReference.parse(host + "/app"),
+                                "",
+                                Map.of("HOME", dir.toString())));
+    }
+
+    @Test
     void shouldFollowOnlyAllowedRedirectsAndWithoutTheLogin() throws IOException {
         registry.fault =
                 it ->
