@@ -43,7 +43,7 @@ public final class ImageArchive {
                     new Content(
                             Files.isDirectory(path)
                                     ? new ArchiveFiles.Directory(absolute)
-                                    : new TarFiles(path));
+                                    : new TarFiles(path, System.getenv()));
             try {
                 final String uri = absolute.getFileName() + (name.isEmpty() ? "" : ":" + name);
                 return resolve(content, name, new ImageResolver(content, uri, architecture));

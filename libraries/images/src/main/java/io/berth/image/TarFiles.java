@@ -35,14 +35,15 @@ final class TarFiles implements ArchiveFiles {
     private final TarFile tar;
     private final Map<String, TarArchiveEntry> entries = new HashMap<>();
 
-    TarFiles(final Path file) throws IOException {
+    /** A gzipped archive is decompressed into the environment's {@code TMPDIR}. */
+    TarFiles(final Path file, final Map<String, String> environment) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             final byte[] start = in.readNBytes(6);
             if (OTHER_COMPRESSION.matcher(HexFormat.of().formatHex(start)).lookingAt()) {
                 throw new IOException(
                         "it is compressed with xz, zstd or bzip2: decompress it first");
             }
-            channel = isGzipped(start) ? decompressed(file) : FileChannel.open(file);
+            channel = isGzipped(start) ? decompressed(file, environment) : FileChannel.open(file);
         }
         try {
             tar = new TarFile(channel);
@@ -59,8 +60,9 @@ final class TarFiles implements ArchiveFiles {
     }
 
     /** The manifest comes last, and the layers in any order. Linux unlinks the copy at once. */
-    private static FileChannel decompressed(final Path file) throws IOException {
-        final Path chosen = UserFiles.path(System.getenv("TMPDIR"));
+    private static FileChannel decompressed(final Path file, final Map<String, String> environment)
+            throws IOException {
+        final Path chosen = UserFiles.path(environment.get("TMPDIR"));
         final Path copy =
                 chosen != null && Files.isDirectory(chosen)
                         ? Files.createTempFile(chosen, "berth-image-", null)

@@ -2,10 +2,14 @@ package io.berth.image;
 
 import static io.berth.image.SampleImage.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.json.Json;
 import io.berth.storage.Sha256;
+import io.berth.testing.HostPrograms;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -79,6 +83,28 @@ class ImageArchiveTest {
         assertRefused(
                 "does not match its digest",
                 () -> SampleImage.store(resolve(oldDocker(image.layers.get(0)), "")));
+    }
+
+    @Test
+    void shouldNameAFullTemporaryDirectoryAndLeaveNothingInIt() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "mounting needs root");
+        final Path disk = Files.createDirectory(dir.resolve("disk"));
+        final Path archive =
+                Files.write(
+                        dir.resolve("image.tgz"),
+                        gzip(SampleImage.tar(Map.of("large", new byte[2 << 20]))));
+        HostPrograms.run(dir, "mount -t tmpfs -o size=1m tmpfs", disk);
+        try {
+            final String message =
+                    assertThrows(
+                                    IOException.class,
+                                    () -> new TarFiles(archive, Map.of("TMPDIR", disk.toString())))
+                            .getMessage();
+            assertTrue(message.contains(disk + " (No space left on device): set TMPDIR"), message);
+            assertEquals(1 << 20, disk.toFile().getUsableSpace());
+        } finally {
+            HostPrograms.run(dir, "umount", disk);
+        }
     }
 
     @Test
