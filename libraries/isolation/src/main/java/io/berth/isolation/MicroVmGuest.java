@@ -18,7 +18,6 @@ public final class MicroVmGuest {
     static final String KERNEL = "kernel";
     static final String INITRD = "initrd";
     static final String ROOT = "root";
-    static final String BUILD = "run 'berth worker build-guest'";
 
     private static final String PACKAGES = "packages";
     private static final String PATHS = "paths";
@@ -44,10 +43,12 @@ public final class MicroVmGuest {
     private static final String INTERPRETERS =
             "python3(\\.\\d+|-boto3)?|nodejs|ruby(\\d\\.\\d+)?|openjdk-\\d+-jre-headless";
 
+    private final Path directory;
     private final Set<String> paths;
     private final List<String> packages;
 
     private MicroVmGuest(final Path directory) throws IOException {
+        this.directory = directory;
         paths = Set.copyOf(Files.readAllLines(directory.resolve(PATHS)));
         packages = Files.readAllLines(directory.resolve(PACKAGES));
     }
@@ -66,11 +67,19 @@ public final class MicroVmGuest {
             throw new IOException(
                     directory
                             + " has no guest for micro-VMs: "
-                            + BUILD
+                            + howToBuild(directory)
                             + ", or set "
                             + MicroVmSettings.GUEST);
         }
         return new MicroVmGuest(directory);
+    }
+
+    private static String howToBuild(final Path directory) {
+        return "run 'berth worker build-guest%s'"
+                .formatted(
+                        directory.equals(MicroVmSettings.DEFAULT_GUEST)
+                                ? ""
+                                : " --dir " + directory);
     }
 
     /** Returns the host's packages of Python, Node, Ruby and Java. */
@@ -185,7 +194,9 @@ public final class MicroVmGuest {
                     .map(
                             line ->
                                     new Protection(
-                                            name, "it has " + line + ", unlike the host", BUILD))
+                                            name,
+                                            "it has " + line + ", unlike the host",
+                                            howToBuild(directory)))
                     .orElse(new Protection(name, packages.size() + " packages", ""));
         } catch (final IOException failed) {
             return new Protection(

@@ -90,6 +90,16 @@ final class MonitorSandbox {
         this.guest = guest;
         this.agent = agent;
         Programs.require("nft", "nftables");
+        requireTun(Path.of("/dev/net/tun"));
+    }
+
+    /** Unlike other sandboxes, a machine needs the device even to reach the worker. */
+    static void requireTun(final Path device) throws IOException {
+        if (!Files.isReadable(device) || !Files.isWritable(device)) {
+            throw new IOException(
+                    "this user cannot open %s: load the module 'tun', and give the device its usual mode, 0666"
+                            .formatted(device));
+        }
     }
 
     /**

@@ -143,7 +143,7 @@ final class Qemu implements Monitor {
                 ? new Protection(
                         "isolation",
                         "microvm under emulation, which is no security boundary",
-                        "outside tests, set " + MicroVmSettings.ACCELERATOR + "=kvm")
+                        MicroVmSettings.ACCELERATOR + "=kvm, except in tests")
                 : new Protection("isolation", "microvm on QEMU and KVM", "");
     }
 }

@@ -66,8 +66,17 @@ class MicroVmGuestTest {
 
         final boolean lacksKvm = accelerator.equals("kvm") && !Files.isWritable(Qemu.KVM);
         assertTrue(said.startsWith("berth.worker.isolation=microvm does not work here: "), said);
-        assertTrue(said.contains(lacksKvm ? "/dev/kvm" : MicroVmGuest.BUILD), said);
+        assertTrue(said.contains(lacksKvm ? "/dev/kvm" : "build-guest --dir " + directory), said);
         assertEquals(List.of(), KernelFiles.list(directory));
+    }
+
+    @Test
+    void shouldSayHowToGetTheNetworkDevice() {
+        final Path device = directory.resolve("tun");
+        final String said =
+                assertThrows(IOException.class, () -> MonitorSandbox.requireTun(device))
+                        .getMessage();
+        assertTrue(said.contains(device + ": load the module 'tun'"), said);
     }
 
     @Test

@@ -83,7 +83,8 @@ public final class DoctorCommand extends ReportingCommand {
         writeJson(map);
         if (!report.holds()) {
             throw new Failure(
-                    report.count(Level.FAIL) + " checks failed; the lines above say what to set");
+                    report.count(Level.FAIL)
+                            + " of the checks failed; the lines above say what to set");
         }
     }
 
