@@ -182,6 +182,14 @@ public final class ClusterStartCommand extends ReportingCommand {
                             + " at once; from 0s to 30s (default: 20s for a new cluster, otherwise 0s).")
     private Duration warmUp;
 
+    @Option(
+            names = "--start-timeout",
+            converter = DurationConverter.OfLength.class,
+            paramLabel = "DURATION",
+            description =
+                    "Time that a sandbox has to start, from 1s to 1h; only for a new cluster (default: 10s).")
+    private Duration startTimeout;
+
     private boolean startsEventStore = true;
 
     /** Leaves the start of the event store's members to the caller. */
@@ -219,6 +227,7 @@ public final class ClusterStartCommand extends ReportingCommand {
             cleanup.keep();
         }
         final long startMs = (System.nanoTime() - startNs) / 1_000_000;
+        cluster.workers().forEach(this::warnIfNotReady);
         final Map<String, String> http = new LinkedHashMap<>();
         Stream.concat(cluster.nodes().stream(), cluster.workers().stream())
                 .forEach(process -> http.put(process.name(), process.httpAddress()));
@@ -256,6 +265,16 @@ public final class ClusterStartCommand extends ReportingCommand {
         }
     }
 
+    /** A worker also registers if its host cannot start sandboxes. */
+    private void warnIfNotReady(final LocalProcess worker) {
+        worker.whyNotReady()
+                // These describe the process, such as "it is not registered", and pass by
+                // themselves.
+                .filter(why -> !why.startsWith("it"))
+                .ifPresent(
+                        why -> output.tell("warning: " + worker.name() + " is not ready: " + why));
+    }
+
     /** Only warns of a failure, because synchronous calls work without the store. */
     private void awaitEventStore(final LocalCluster cluster) {
         try {
@@ -291,6 +310,7 @@ public final class ClusterStartCommand extends ReportingCommand {
             context.httpPort(httpPort);
         }
         configureFrontEnd(context);
+        ifGiven(startTimeout, timeout -> setStartTimeout(context, timeout));
         ifGiven(nodes, context::nodes);
         ifGiven(workers, context::workers);
         chooseEventMembers(context);
@@ -302,6 +322,18 @@ public final class ClusterStartCommand extends ReportingCommand {
         ifGiven(workerMemoryMb, context::workerMemoryMb);
         workerLabels.forEach(label -> addLabel(context, label));
         return context;
+    }
+
+    private void setStartTimeout(final LocalClusterContext context, final Duration timeout) {
+        Checks.check(
+                timeout.toSeconds() >= 1 && timeout.compareTo(Duration.ofHours(1)) <= 0,
+                "--start-timeout must be from 1s to 1h");
+        if (LocalCluster.isIn(directory)) {
+            output.tell(
+                    "warning: --start-timeout has no effect, because the cluster exists; 'berth cluster stop --delete' removes it");
+        } else {
+            context.nodeProperty("berth.cell.start.timeout", timeout.toMillis() + "ms");
+        }
     }
 
     private void configureFrontEnd(final LocalClusterContext context) {

@@ -18,8 +18,6 @@ import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +38,6 @@ public final class LocalFrontEnds {
     private static final String HOST = "127.0.0.1";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
-    private static final int PROBE_LIMIT_MS = 1_000;
     private static final int MAX_TRIES = 5;
 
     private final LocalCluster cluster;
@@ -301,15 +298,9 @@ public final class LocalFrontEnds {
 
     /** Returns the raw HTTP response, or an empty string if the request fails. */
     private static String get(final LocalProcess process, final String path) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            final InetSocketAddress address = address(process);
-            socket.connect(
-                    new InetSocketAddress(address.getHostString(), address.getPort()),
-                    PROBE_LIMIT_MS);
-            socket.setSoTimeout(PROBE_LIMIT_MS);
-            socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), UTF_8);
-        } catch (final IOException | ConfigurationException ex) {
+        try {
+            return HttpProbe.get(address(process), path);
+        } catch (final ConfigurationException ex) {
             return "";
         }
     }

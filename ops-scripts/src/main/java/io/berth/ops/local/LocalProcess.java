@@ -4,6 +4,7 @@ import io.berth.client.warmup.WarmUpSettings;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
+import io.berth.metrics.HttpAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,5 +216,14 @@ public final class LocalProcess {
     /** Returns the metrics address as {@code host:port}, or null if there is none. */
     public String httpAddress() {
         return LocalSettings.httpAddress(directory());
+    }
+
+    /** Returns the reason that {@code /ready} gives, if the process responds and is not ready. */
+    public Optional<String> whyNotReady() {
+        return Optional.ofNullable(HttpAddress.read(LocalSettings.propertiesIn(directory())))
+                .map(address -> HttpProbe.get(address, "/ready"))
+                .map(response -> response.split("\r\n\r\nnot ready: ", 2))
+                .filter(parts -> parts.length == 2)
+                .map(parts -> parts[1].strip());
     }
 }

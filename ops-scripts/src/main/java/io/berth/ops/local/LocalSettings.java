@@ -211,12 +211,17 @@ public final class LocalSettings {
 
     /** Returns the metrics address of the process in this directory, or null if it has none. */
     static String httpAddress(final Path directory) {
+        return propertiesIn(directory).text(HttpAddress.KEY);
+    }
+
+    /** Reads the settings of the process with this directory. */
+    static ProcessProperties propertiesIn(final Path directory) {
         final Path file =
                 Stream.of(NODE_FILE, LocalFrontEnds.FILE, LocalEventStore.FILE)
                         .map(directory::resolve)
                         .filter(Files::exists)
                         .findFirst()
                         .orElse(directory.resolve(WORKER_FILE));
-        return ProcessProperties.load(file, Map.of(), new Properties()).text(HttpAddress.KEY);
+        return ProcessProperties.load(file, Map.of(), new Properties());
     }
 }

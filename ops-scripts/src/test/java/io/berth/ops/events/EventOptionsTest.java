@@ -33,6 +33,7 @@ class EventOptionsTest {
                 "schedules create a+b --function f --expression x | 1 to 64 letters",
                 "cluster start --nodes 1 --event-members 2 | must be 0 to 1",
                 "cluster start --warm-up 31s | at most 30s",
+                "cluster start --start-timeout 2h | from 1s to 1h",
                 "cluster resize --nodes 3 --event-members 0 | is 1 to 3"
             })
     void shouldRejectInOneLineBeforeConnecting(final String line, final String cause) {

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,35 @@ class OperatorCommandsTest {
                             .contains("UNKNOWN_FUNCTION"));
         } finally {
             berth(0, "cluster", "stop", "--dir", cluster.toString());
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void shouldKeepTheStartTimeoutAndWarnOfAWorkerThatCannotStartSandboxes() throws IOException {
+        final Path cluster = directory.resolve("cluster");
+        final String start =
+                "cluster start --nodes 1 --workers 1 --event-members 0 --warm-up 0s --start-timeout ";
+        final String dir = " --dir " + cluster;
+        try {
+            assertFalse(berth(0, (start + "4m" + dir).split(" ")).contains("warning"));
+            berth(0, ("cluster stop" + dir).split(" "));
+            Files.writeString(
+                    cluster.resolve("worker-0/worker.properties"),
+                    "berth.worker.isolation=microvm\nberth.worker.microvm.guest="
+                            + directory
+                            + "\n",
+                    StandardOpenOption.APPEND);
+
+            final String said = berth(0, (start + "5m" + dir).split(" "));
+
+            assertTrue(said.contains("worker-0 is not ready: the worker cannot launch"), said);
+            assertTrue(said.contains("--start-timeout has no effect"), said);
+            assertTrue(
+                    Files.readAllLines(cluster.resolve("node-0/node.properties"))
+                            .contains("berth.cell.start.timeout=240000ms"));
+        } finally {
+            berth(0, ("cluster stop" + dir).split(" "));
         }
     }
 
