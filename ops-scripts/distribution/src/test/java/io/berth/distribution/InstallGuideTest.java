@@ -5,10 +5,13 @@ import static io.berth.distribution.Installation.find;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.concurrent.Await;
+import io.berth.testing.HostPrograms;
+import io.berth.testing.TestImages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +53,7 @@ class InstallGuideTest {
     @Test
     void shouldRunFunctionsAsTheServiceUserAndCountThemAcrossTheDeathOfTheLeader()
             throws IOException {
-        Installation.assumePrograms("node");
+        Installation.assumePrograms("node", "umoci", "busybox");
         try (TestHost first = new TestHost(directory, "000");
                 TestHost second = new TestHost(directory, "000");
                 TestHost third = new TestHost(directory, "077")) {
@@ -65,6 +68,7 @@ class InstallGuideTest {
             second.await(CURL + "10.0.0.2:20210/ready", " 200$");
             assertEquals("berth\n", second.run("stat -c %U /proc/$(cat /run/berth-worker.pid)"));
             deploy();
+            deployAndCallAnImage(second);
 
             callAndSendEvent();
             operator.run("berth cluster backup --to backup");
@@ -145,6 +149,23 @@ class InstallGuideTest {
         operator.run("umask 077; " + step("echo 'def handler"));
         operator.run(step("berth functions create") + PATIENTLY);
         operator.run(step("berth deploy") + PATIENTLY);
+    }
+
+    private void deployAndCallAnImage(final TestHost worker) throws IOException {
+        final Path layout =
+                TestImages.python(
+                        directory.resolve("image"),
+                        Map.of(
+                                "app.py",
+                                "import os\ndef handler(event, context): return os.getcwd()"),
+                        "app.handler");
+        HostPrograms.run(layout, "tar -cf", operator.home().resolve("image.tar"), ".");
+        operator.run("berth functions create image --image image.tar" + PATIENTLY);
+        operator.run("rm image.tar");
+        assertEquals("\"/var/task\" 200", invoke("image", "RequestResponse"));
+        assertEquals(
+                "berth\n",
+                worker.run("ps -o user= -p $(pgrep -f '^/usr/bin/python3 .*image_client')"));
     }
 
     private void callAndSendEvent() {

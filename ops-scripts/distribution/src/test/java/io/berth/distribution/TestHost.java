@@ -100,6 +100,11 @@ final class TestHost implements AutoCloseable {
         }
     }
 
+    /** Returns the home directory as a path of this machine. */
+    Path home() {
+        return Path.of("/proc/" + pid + "/root/tmp/home");
+    }
+
     /** Starts a service as its unit would. */
     void start(final String service) {
         run(
