@@ -15,7 +15,6 @@
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>drills</artifactId></dependency>
-    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
