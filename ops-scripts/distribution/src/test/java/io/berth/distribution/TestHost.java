@@ -102,7 +102,7 @@ final class TestHost implements AutoCloseable {
 
     /** Returns the home directory as a path of this machine. */
     Path home() {
-        return Path.of("/proc/" + pid + "/root/tmp/home");
+        return Path.of("/proc", Long.toString(pid), "root", "tmp", "home");
     }
 
     /** Starts a service as its unit would. */
