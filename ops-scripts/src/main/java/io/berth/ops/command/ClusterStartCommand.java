@@ -268,8 +268,7 @@ public final class ClusterStartCommand extends ReportingCommand {
     /** A worker also registers if its host cannot start sandboxes. */
     private void warnIfNotReady(final LocalProcess worker) {
         worker.whyNotReady()
-                // These describe the process, such as "it is not registered", and pass by
-                // themselves.
+                // Skip temporary states, such as "it is not registered".
                 .filter(why -> !why.startsWith("it"))
                 .ifPresent(
                         why -> output.tell("warning: " + worker.name() + " is not ready: " + why));

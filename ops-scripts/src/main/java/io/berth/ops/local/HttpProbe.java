@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 
-/** Asks a local process one question, without the start-up time of an HTTP client. */
+/** Sends a GET to a local process, without the start-up time of an HTTP client. */
 final class HttpProbe {
     private static final int LIMIT_MS = 1_000;
 
