@@ -393,7 +393,7 @@
       <properties><berth.long>long</berth.long></properties>
     </profile>
     <profile>
-      <!-- With long-tests, omits the slow tests of rarer faults. CI uses it on a slow host. -->
+      <!-- With long-tests, omits the slow tests of guides, tools and rarer faults. CI uses it on a slow host. -->
       <id>without-extended-tests</id>
       <properties><berth.long>long &amp; !release &amp; !extended</berth.long></properties>
     </profile>

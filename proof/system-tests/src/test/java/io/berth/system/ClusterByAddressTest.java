@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * directories.
  */
 @Tag("long")
+@Tag("extended")
 @Tag("waiting")
 class ClusterByAddressTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);

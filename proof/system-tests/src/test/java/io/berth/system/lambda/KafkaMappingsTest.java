@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mappings on a real Kafka. */
 @Tag("long")
+@Tag("extended")
 @Tag("concurrent")
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -254,6 +254,7 @@ class LogsAndPageTest {
 
     @Test
     @Order(6)
+    @Tag("extended")
     void shouldServeAVisitorInABrowser() throws Exception {
         requireBrowser();
         berth(
