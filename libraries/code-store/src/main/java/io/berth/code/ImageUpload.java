@@ -104,7 +104,7 @@ public final class ImageUpload {
                                 .formatted(digest, position, bytes));
             }
             if (part == null) {
-                file = Files.createTempFile("berth-layer-", null);
+                file = Files.createTempFile(Scratch.directory(), "berth-layer-", null);
                 part = new DigestOutputStream(new LocalFile(file), ofPart);
             }
             part.write(buffer, offset, count);

@@ -1,7 +1,7 @@
 package io.berth.image;
 
+import io.berth.code.Scratch;
 import io.berth.code.StoredImage;
-import io.berth.config.UserFiles;
 import io.berth.errors.Errors;
 import io.berth.storage.Sha256;
 import java.io.EOFException;
@@ -62,11 +62,8 @@ final class TarFiles implements ArchiveFiles {
     /** The manifest comes last, and the layers in any order. Linux unlinks the copy at once. */
     private static FileChannel decompressed(final Path file, final Map<String, String> environment)
             throws IOException {
-        final Path chosen = UserFiles.path(environment.get("TMPDIR"));
         final Path copy =
-                chosen != null && Files.isDirectory(chosen)
-                        ? Files.createTempFile(chosen, "berth-image-", null)
-                        : Files.createTempFile("berth-image-", null);
+                Files.createTempFile(Scratch.directory(environment), "berth-image-", null);
         final FileChannel plain =
                 FileChannel.open(
                         copy,
