@@ -215,7 +215,7 @@ public final class Bookings {
         }
     }
 
-    private boolean hasSession(final int client) {
+    boolean hasSession(final int client) {
         return client != NONE && state.clients.get(client, ClientTable.SESSION_ID) != NO_SESSION;
     }
 

@@ -63,7 +63,8 @@ public final class Rebalancer {
         final int function = invocations.get(booking, InvocationTable.FUNCTION);
         if (core.loads.share(function) == 0
                 || !state.cpu.isKnown()
-                || core.bookings.isToEnd(booking)) {
+                || core.bookings.isToEnd(booking)
+                || core.standing.isIrreplaceable(booking)) {
             return;
         }
         if (surplusEnded < MAX_SURPLUS_ENDED && core.cpuGate.isSurplus(booking, worker)) {

@@ -104,6 +104,17 @@ final class StandingBookings {
                 | (invocations.isLasting(booking) ? BookingMark.LASTING : 0);
     }
 
+    /**
+     * Whether this is a standing booking whose client may be unable to ask for another: it has no
+     * session, or may not have found the new leader yet.
+     */
+    boolean isIrreplaceable(final int booking) {
+        return invocations.get(booking, InvocationTable.STANDING) != 0
+                && (core.silence.clientsUntilNs() > state.nowNs()
+                        || !core.bookings.hasSession(
+                                invocations.get(booking, InvocationTable.CLIENT)));
+    }
+
     // ---- requests without a call
 
     /**
