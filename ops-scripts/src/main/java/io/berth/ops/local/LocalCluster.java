@@ -344,8 +344,12 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     }
 
     public Stream<LocalProcess> processes() {
-        return Stream.of(nodes, workers, frontEnds.processes(), eventMembers, clients)
-                .flatMap(List::stream);
+        return Stream.concat(servers(), clients.stream());
+    }
+
+    /** Returns all processes except those from {@link #addClient}. */
+    Stream<LocalProcess> servers() {
+        return Stream.of(nodes, workers, frontEnds.processes(), eventMembers).flatMap(List::stream);
     }
 
     /** Starts every stopped node, without waiting. */

@@ -26,9 +26,12 @@ public final class Supervisor implements Runnable, AutoCloseable {
             new BackgroundThread("berth-supervisor", JOIN_MS, this::run);
     private volatile boolean looked;
 
-    /** Supervises all of the cluster's processes with the default limits. */
+    /**
+     * Supervises the cluster's processes with the default limits. It omits the clients of drills,
+     * which report no progress and would therefore be killed.
+     */
     public Supervisor(final LocalCluster cluster, final Consumer<String> events) {
-        this(cluster, cluster.processes().toList(), SupervisorLimits.defaults(), events);
+        this(cluster, cluster.servers().toList(), SupervisorLimits.defaults(), events);
     }
 
     /** Supervises only these processes. {@code events} is called on the supervisor's thread. */

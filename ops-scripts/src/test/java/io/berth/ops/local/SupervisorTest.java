@@ -2,6 +2,7 @@ package io.berth.ops.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.concurrent.Await;
@@ -9,6 +10,7 @@ import io.berth.testing.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +123,28 @@ class SupervisorTest {
         process.signal(Signal.STOP);
 
         assertFalse(Await.until(Duration.ofSeconds(3), () -> !events.isEmpty()), events::toString);
+    }
+
+    @Test
+    void shouldNotSuperviseTheClientOfADrill() {
+        final LocalCluster cluster =
+                LocalCluster.create(new LocalClusterContext().directory(directory));
+        process = cluster.addClient("fleet", Idle.class.getName(), List.of(), false, Map.of());
+        process.start();
+        supervisor = new Supervisor(cluster, events::add).start();
+
+        assertTimeoutPreemptively(LIMIT, supervisor::awaitNothingToDo);
+
+        assertTrue(process.isRunning(), process::lastLogLine);
+    }
+
+    /** A client without counters. */
+    static final class Idle {
+        private Idle() {}
+
+        public static void main(final String[] args) throws InterruptedException {
+            Thread.currentThread().join();
+        }
     }
 
     @Test
