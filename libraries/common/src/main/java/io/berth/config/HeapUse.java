@@ -3,6 +3,7 @@ package io.berth.config;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +20,8 @@ public final class HeapUse {
     private final ThreadMXBean threads;
     private final List<GarbageCollectorMXBean> collectors =
             ManagementFactory.getGarbageCollectorMXBeans();
+    private long[] lastIds = {};
+    private long[] lastBytes = {};
     private long allocatedBytes;
     private long collections;
     private long nextNs = Long.MIN_VALUE;
@@ -42,11 +45,7 @@ public final class HeapUse {
         }
         nextNs = nowNs + INTERVAL_NS;
         if (threads != null) {
-            long sum = 0;
-            for (final long bytes : threads.getThreadAllocatedBytes(threads.getAllThreadIds())) {
-                sum += Math.max(0, bytes);
-            }
-            allocatedBytes = sum;
+            addAllocations();
         }
         long count = 0;
         for (int i = 0; i < collectors.size(); i++) {
@@ -56,7 +55,26 @@ public final class HeapUse {
         return true;
     }
 
-    /** Returns the total bytes that all live threads have allocated, or {@link #NOT_TOLD}. */
+    /** Adds each thread's increase, because a sum of live threads would fall when one ends. */
+    private void addAllocations() {
+        final long[] ids = threads.getAllThreadIds();
+        Arrays.sort(ids);
+        final long[] bytes = threads.getThreadAllocatedBytes(ids);
+        for (int i = 0; i < ids.length; i++) {
+            final int last = Arrays.binarySearch(lastIds, ids[i]);
+            final long before = last < 0 ? 0 : lastBytes[last];
+            // A thread that has just ended reports -1.
+            bytes[i] = Math.max(before, bytes[i]);
+            allocatedBytes += bytes[i] - before;
+        }
+        lastIds = ids;
+        lastBytes = bytes;
+    }
+
+    /**
+     * Returns the total bytes that threads have allocated, or {@link #NOT_TOLD}. A thread that has
+     * ended counts up to its last sample.
+     */
     public long allocatedBytes() {
         return allocatedBytes;
     }
