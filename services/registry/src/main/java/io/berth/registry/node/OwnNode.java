@@ -9,10 +9,13 @@ import io.berth.client.AdminException;
 import io.berth.client.ClusterHandle;
 import io.berth.code.CodeClient;
 import io.berth.code.CodeKey;
+import io.berth.concurrent.Await;
 import io.berth.control.ControlException;
 import io.berth.node.group.GroupContext;
 import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeConfiguration;
+import io.berth.wire.PublicKey;
+import io.berth.wire.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -91,7 +94,7 @@ public final class OwnNode {
 
     /** Opens a session with the node's key. That is slow, so use it only for rare requests. */
     public synchronized <T> T withLeader(final Session<T> session) throws IOException {
-        context().access().identity(); // creates the key's file
+        awaitEnrolment();
         final ClusterHandle cluster =
                 new ClusterHandle(
                         configuration.ingress(),
@@ -107,6 +110,17 @@ public final class OwnNode {
             return session.run(leader, new TenantDocuments(TenantStorage.of(nodes, admin)));
         } catch (final AdminException ex) {
             throw new ControlException(ControlException.BUSY, ex.getMessage());
+        }
+    }
+
+    /** The leader's refusal of a new node would advise the operator to add that node's key. */
+    private void awaitEnrolment() throws ControlException {
+        final NodeAccess access = context().access();
+        final PublicKey key = access.identity().publicKey(); // also creates the key's file
+        if (!Await.until(TIMEOUT, () -> access.known().refusal(key) != Refusal.UNKNOWN_KEY)) {
+            throw new ControlException(
+                    ControlException.BUSY,
+                    "it has not enrolled its key yet, which needs a leader: check 'berth cluster status' and try again");
         }
     }
 }
