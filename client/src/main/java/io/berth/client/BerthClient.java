@@ -63,7 +63,8 @@ public final class BerthClient implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closing;
     private volatile boolean ready;
-    private volatile boolean settled;
+    private volatile boolean isLeaderSilent;
+    private volatile long sessions;
 
     private BerthClient(final InvokeClientContext context) {
         errorHandler = context.errorHandler();
@@ -196,9 +197,14 @@ public final class BerthClient implements AutoCloseable {
         return ready;
     }
 
-    /** Whether the client is ready and is not reconnecting because the leader has gone silent. */
+    /** Whether the client is ready, and no response is overdue by the silence limit. */
     public boolean isAnswered() {
-        return ready && settled;
+        return ready && !isLeaderSilent;
+    }
+
+    /** Returns the number of sessions that this client has opened with the cluster. */
+    public long sessions() {
+        return sessions;
     }
 
     /**
@@ -345,8 +351,11 @@ public final class BerthClient implements AutoCloseable {
             clearInterrupt();
             work += client.doWork();
             ready = client.isReady();
-            if (settled != client.isSettled()) {
-                settled = !settled;
+            if (isLeaderSilent != client.isLeaderSilent()) {
+                isLeaderSilent = !isLeaderSilent;
+            }
+            if (sessions != client.sessions()) {
+                sessions = client.sessions();
             }
             return work;
         }

@@ -87,7 +87,7 @@ public final class InvokeClient implements AutoCloseable {
         ctx = context.clone().conclude();
         listener = new GuardedListener(ctx.listener(), ctx.errorHandler());
         nowNs = clock.nanoTime();
-        silence = new SilenceWatch(silenceLimitNs());
+        silence = new SilenceWatch(ctx);
         protocol = new ClientProtocol(ctx.settings(), new Output(), ctx.entropy());
         driver = driver();
         idle = driver.newPeersStrategy(this::longestWaitNs);
@@ -308,8 +308,8 @@ public final class InvokeClient implements AutoCloseable {
         return protocol.isReady();
     }
 
-    boolean isSettled() {
-        return link.isSettled();
+    boolean isLeaderSilent() {
+        return silence.isTooLong(nowNs);
     }
 
     public boolean isClosed() {
@@ -416,17 +416,9 @@ public final class InvokeClient implements AutoCloseable {
     private void watchSilence() {
         if (!link.isConnected()) {
             silence.heard();
-        } else if (silence.isTooLong(nowNs)) {
+        } else if (silence.callsForNewSession(nowNs)) {
             link.seek(nowNs);
         }
-    }
-
-    /** Adds up to a quarter of jitter to the limit, so that clients do not reconnect together. */
-    private long silenceLimitNs() {
-        final long limitNs = ctx.silenceLimitNs();
-        return ctx.pausesNs()
-                + limitNs
-                + Long.remainderUnsigned(ctx.entropy().getAsLong(), limitNs / 4 + 1);
     }
 
     private void heard() {

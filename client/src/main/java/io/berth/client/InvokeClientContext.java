@@ -257,7 +257,8 @@ public final class InvokeClientContext implements Cloneable {
 
     /**
      * Sets how long a request may go without any message from the leader (plus up to a quarter of
-     * jitter) before the client opens a second session. Keep it well above the fail-over time.
+     * jitter) before the client opens a second session. A client with standing bookings does so
+     * after two fifths of it. Keep both well above the fail-over time.
      */
     public InvokeClientContext silenceLimitNs(final long limitNs) {
         this.silenceLimitNs = limitNs;

@@ -458,6 +458,7 @@ public final class ClientProtocol {
             queue.dropClientId(nowNs);
         }
         core.session.onWelcome(message);
+        core.leader.onWelcome();
         names.doubtAliases(nowNs, 0);
         core.session.resyncAtNs = Alarm.NEVER;
         if (!sameClient) {

@@ -73,6 +73,11 @@ final class PulseWatch {
         return core.session.isAway && !contact.isWithinPolicy(nowNs);
     }
 
+    /** A new session learns of changes, and of the end of an outage, only from its first pulse. */
+    void onWelcome() {
+        dueNs = Long.MIN_VALUE;
+    }
+
     long nextWakeNs() {
         return core.settings.standingBookings() && core.session.knowsAdvice() ? dueNs : Alarm.NEVER;
     }

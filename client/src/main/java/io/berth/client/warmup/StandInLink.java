@@ -108,7 +108,7 @@ public abstract class StandInLink implements BalancerSession {
     public final void reconnect(final long timeNs) {}
 
     @Override
-    public final void seek(final long timeNs) {}
+    public void seek(final long timeNs) {}
 
     @Override
     public final void heard() {}

@@ -44,6 +44,9 @@ public final class ClusterClients implements Admin, AutoCloseable {
     private AdminClient admin;
     private long askedNs;
 
+    /** The number of sessions that {@link #calls} had opened at the end of the last query. */
+    private long callSessions;
+
     /** Starts connecting in the background. */
     public ClusterClients(
             final ClusterHandle cluster, final boolean pipelining, final Consumer<String> log) {
@@ -102,6 +105,11 @@ public final class ClusterClients implements Admin, AutoCloseable {
         lock(asking, deadlineNs);
         try {
             requireLeader();
+            if (callSessions != calls.sessions()) {
+                // A restart that closed the other session has closed this one too, without notice.
+                CloseHelper.quietClose(admin);
+                admin = null;
+            }
             if (admin == null) {
                 admin = AdminClient.connect(cluster, QUESTION_LIMIT);
             }
@@ -120,6 +128,7 @@ public final class ClusterClients implements Admin, AutoCloseable {
             throw new UserError(ex.getMessage());
         } finally {
             askedNs = System.nanoTime();
+            callSessions = calls.sessions();
             asking.unlock();
         }
     }
