@@ -7,6 +7,8 @@ import io.berth.schemas.payload.ResultDecoder;
  * after freeing the call's record.
  */
 final class CallCompleter {
+    private static final long WORKERS_PAUSE_NS = 250_000_000L;
+
     private final ClientCore core;
     private final RetryBudget budget;
 
@@ -108,6 +110,27 @@ final class CallCompleter {
                 cancelled && !mayHaveRun ? EndReason.CANCELLED : EndReason.WORKER_LOST);
     }
 
+    /**
+     * Retries a rejected call like {@link #retry}. After a restart of all nodes, a client may
+     * return before any worker does. A rejection for that reason costs the call no attempt.
+     */
+    boolean retryRejected(final long nowNs, final Call call) {
+        final Rejection rejection = call.outcome.rejection;
+        if (rejection.reason == EndReason.NO_CAPACITY
+                && rejection.limitAllowed == 0
+                && core.session.expectsWorkers(nowNs)
+                && core.settings.maxAttempts() > 1
+                && !call.cancelRequested) {
+            final long readyNs = nowNs + core.jitter.around(WORKERS_PAUSE_NS);
+            if (readyNs < call.beginByNs) {
+                call.outcome.attempts--;
+                backOff(call, readyNs);
+                return true;
+            }
+        }
+        return retry(nowNs, call, rejection.retryAfterNs);
+    }
+
     /** Schedules a retry if the attempt limit, retry budget and deadline allow it (rule 13). */
     boolean retry(final long nowNs, final Call call, final long retryAfterNs) {
         final long base = backoffNs(call.outcome.attempts);
@@ -119,12 +142,16 @@ final class CallCompleter {
             return false;
         }
         budget.onRetry();
+        backOff(call, nowNs + delay);
+        return true;
+    }
+
+    private void backOff(final Call call, final long readyNs) {
         core.counters.retries++;
         call.slot = null;
-        call.readyNs = nowNs + delay;
+        call.readyNs = readyNs;
         core.calls.move(call, Call.State.BACKOFF);
-        core.alarm.at(call.readyNs);
-        return true;
+        core.alarm.at(readyNs);
     }
 
     private long backoffNs(final int attempts) {

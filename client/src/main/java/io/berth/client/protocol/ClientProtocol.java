@@ -457,7 +457,7 @@ public final class ClientProtocol {
         if (!sameClient && core.session.clientId != 0) {
             queue.dropClientId(nowNs);
         }
-        core.session.onWelcome(message);
+        core.session.onWelcome(nowNs, message);
         core.leader.onWelcome();
         names.doubtAliases(nowNs, 0);
         core.session.resyncAtNs = Alarm.NEVER;

@@ -23,6 +23,9 @@ final class ClientSession {
     private static final int LOAD_LEVEL = 3;
     private static final int ADVICE_LEVEL = 4;
 
+    /** A worker that lost its session together with this client has a new one within this time. */
+    private static final long WORKERS_LAG_NS = 5_000_000_000L;
+
     private final ClientCore core;
     private final LongSupplier entropy;
     private final ClientHelloEncoder hello = new ClientHelloEncoder();
@@ -50,6 +53,7 @@ final class ClientSession {
 
     private long helloAtNs = Alarm.NEVER;
     private long helloDelayNs;
+    private long workersDueNs = Long.MIN_VALUE;
     long resyncAtNs = Alarm.NEVER;
 
     /** The earliest next resync after an egress gap. Under overload, gaps come in bursts. */
@@ -108,6 +112,11 @@ final class ClientSession {
         return !isReady()
                 || unansweredSinceNs != Alarm.NEVER
                         && nowNs - unansweredSinceNs >= core.settings.resendNs();
+    }
+
+    /** Whether this session has replaced another so recently that workers may still be away. */
+    boolean expectsWorkers(final long nowNs) {
+        return nowNs < workersDueNs;
     }
 
     String notAllowed() {
@@ -211,7 +220,10 @@ final class ClientSession {
         return high == nonceHigh && low == nonceLow;
     }
 
-    void onWelcome(final ClientWelcomeDecoder message) {
+    void onWelcome(final long nowNs, final ClientWelcomeDecoder message) {
+        if (clientGraceNs != 0) { // Only an earlier welcome has set it.
+            workersDueNs = nowNs + WORKERS_LAG_NS;
+        }
         clientId = message.clientId();
         secretHigh = message.secretHigh();
         secretLow = message.secretLow();

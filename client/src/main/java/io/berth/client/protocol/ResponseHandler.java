@@ -235,7 +235,7 @@ final class ResponseHandler {
         final boolean retriable = retryAfterNs > 0 && reason != RejectReason.CANCELLED;
         if (mayRun) {
             completer.end(nowNs, call, ClientEnd.UNKNOWN, EndReason.of(reason));
-        } else if (!retriable || !completer.retry(nowNs, call, retryAfterNs)) {
+        } else if (!retriable || !completer.retryRejected(nowNs, call)) {
             completer.end(
                     nowNs,
                     call,
