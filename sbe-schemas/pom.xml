@@ -16,6 +16,7 @@
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>common</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -10,6 +10,11 @@
   </parent>
   <artifactId>support</artifactId>
 
+  <dependencies>
+    <!-- The test library uses JUnit, which the modules that use the library bring themselves. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>provided</scope></dependency>
+  </dependencies>
+
   <build>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
