@@ -1,7 +1,6 @@
 package io.berth.ops.local;
 
 import io.berth.client.ClusterHandle;
-import io.berth.code.FileTrees;
 import io.berth.concurrent.Await;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
@@ -520,27 +519,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
 
     /** Deletes the cluster's files. Throws if any of its processes is running. */
     public void delete() {
-        if (processes().anyMatch(LocalProcess::isRunning)) {
-            throw new Failure("processes in " + directory + " are still running");
-        }
-        try {
-            // The functions' code may contain symbolic links, which must not be followed.
-            for (final LocalProcess process : processes().toList()) {
-                FileTrees.delete(process.directory());
-            }
-            FileTrees.delete(directory.resolve("keys"));
-            FileTrees.delete(directory.resolve("history"));
-            ResizeFiles.deleteRemains(directory);
-            if (temporary) {
-                // Drills and benchmarks also write their functions' code there.
-                FileTrees.delete(directory);
-            }
-            ClusterDescription.remove(directory);
-            ClusterPrivacy.remove(directory);
-            Files.deleteIfExists(directory);
-        } catch (final IOException ex) {
-            throw new UserError("cannot remove " + directory + ": " + Errors.reason(ex), ex);
-        }
+        ClusterRemoval.delete(this, temporary);
     }
 
     /** Stops the cluster and deletes its directory if that is temporary. Idempotent. */
