@@ -393,11 +393,6 @@
       <properties><berth.long>long</berth.long></properties>
     </profile>
     <profile>
-      <!-- With long-tests, omits the slow tests of guides, tools and rarer faults. CI uses it on a slow host. -->
-      <id>without-extended-tests</id>
-      <properties><berth.long>long &amp; !release &amp; !extended</berth.long></properties>
-    </profile>
-    <profile>
       <!-- Writes a coverage report to target/site/jacoco in each module. -->
       <id>coverage</id>
       <build>

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Maven, Gradle and Go on projects whose libraries are modules of their own. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 class CompiledBuildsTest {
     private static final String JAVA =

@@ -90,7 +90,6 @@ class InstallGuideTest {
     }
 
     @Test
-    @Tag("extended")
     void shouldRepairARunningWorkerWhenThePackageIsUpgraded() throws IOException {
         try (TestHost host = new TestHost(directory, "077")) {
             final String ready = CURL + "127.0.0.1:20210/ready";

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the unpacked package without root, and monitors the cluster with a real Prometheus. */
 @Tag("long")
-@Tag("extended")
 @Timeout(900)
 class InstalledClusterTest {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of docs/operate/install.md behind firewalls that open only the printed ports.
  */
 @Tag("long")
-@Tag("extended")
 @Timeout(1_200)
 class JoinedClusterTest {
     private static final String TOKEN = "berth-token-\\S+";

@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * config/serverless/record} records.
  */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 class RecordedProjectsTest {
     /** The known differences in variables: Berth's value for each expression. */

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Bookings on a real cell, beside another client and without a leader. */
 @Tag("long")
-@Tag("extended")
 @Timeout(180)
 class BookingsInCompanyTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);

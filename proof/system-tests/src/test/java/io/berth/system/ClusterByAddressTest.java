@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * directories.
  */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 class ClusterByAddressTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);

@@ -22,7 +22,6 @@ class DiskDrillsTest {
 
     @Test
     @Timeout(300)
-    @Tag("extended")
     void shouldRepairADamagedNodeAndStopWithADamagedMajority() {
         assertPasses(CorruptionDrill.of(2), SETTINGS, null);
     }

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for events and schedules, and the store's backup and restore. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 @Timeout(300)
 class EventCommandsTest {

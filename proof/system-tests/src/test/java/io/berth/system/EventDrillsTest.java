@@ -21,7 +21,6 @@ class EventDrillsTest {
 
     @Test
     @Timeout(400)
-    @Tag("extended")
     void shouldKeepEveryAcceptedEventThroughAPowerLoss() {
         assertPasses(EventDrills.powerLoss(1), SETTINGS, null);
     }

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** From a directory to a result, by commands alone, on the one cell that the first run starts. */
 @Tag("long")
-@Tag("extended")
 @Timeout(300)
 @Tag("concurrent")
 class ExamplesTest {

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The start check and the rollouts of {@code berth deploy}. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 @Timeout(300)
 class GuardedReleasesTest {

@@ -54,7 +54,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the hosts of real nodes and event store members. */
 @Tag("long")
-@Tag("extended")
 @Timeout(600)
 class HostReplacementTest {
     private static final byte[] PAYLOAD = {'0'};

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Deploys templates with images. Buildah has its own storage, and the base image is on loopback.
  */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 @Timeout(600)
 class ImageApplicationsTest {

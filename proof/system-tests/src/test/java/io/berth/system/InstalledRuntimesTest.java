@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * commands.
  */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 @Timeout(900)
 class InstalledRuntimesTest {

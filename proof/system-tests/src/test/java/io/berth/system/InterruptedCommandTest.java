@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * is left, no process, no shared memory, no file.
  */
 @Tag("long")
-@Tag("extended")
 @Timeout(180)
 class InterruptedCommandTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 class Ipv6Test {
     @Test

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** What is purged after snapshots is needed by nobody: nodes come back without it. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 class LogPurgeTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

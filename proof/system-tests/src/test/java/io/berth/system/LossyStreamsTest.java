@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** The drill {@code loss} at one rate, for a short time. */
 @Tag("long")
-@Tag("extended")
 @Timeout(180)
 class LossyStreamsTest {
     @Test

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Cells with many sessions, and with more than they take. */
 @Tag("long")
-@Tag("extended")
 class ManySessionsTest {
     private static final int MAX_SESSIONS = 3;
 

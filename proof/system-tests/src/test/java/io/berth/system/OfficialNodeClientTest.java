@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Lambda's own runtime client for Node, from npm, on a real cell. */
 @Tag("long")
-@Tag("extended")
 @Timeout(300)
 @Tag("concurrent")
 class OfficialNodeClientTest {

@@ -97,7 +97,6 @@ class OperatorCommandsTest {
     }
 
     @Test
-    @Tag("extended")
     void shouldKeepTheStartTimeoutAndWarnOfAWorkerThatCannotStartSandboxes() throws IOException {
         final Path cluster = directory.resolve("cluster");
         final String start =

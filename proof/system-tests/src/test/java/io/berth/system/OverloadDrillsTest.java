@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The longer ones: {@code berth drill}. And a trace replayed on it.
  */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OverloadDrillsTest {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
-@Tag("extended")
 class PatientProfileTest {
     @Test
     void shouldKeepALeaderThatPausesAndReplaceOneThatDies() throws IOException {

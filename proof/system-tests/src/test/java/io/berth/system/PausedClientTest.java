@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A client whose thread pauses, as in a long garbage collection. */
 @Tag("long")
-@Tag("extended")
 @Timeout(180)
 class PausedClientTest {
     private static final String FUNCTION = "brief";

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Calls that share a sandbox, on a real cell. */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 @Timeout(300)
 class PerSandboxTest {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Functions in processes on a real cell: what their callers are told, and workers that fail. */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 class ProcessWorkersTest {
     @Test

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Resizes a local cluster of real processes. */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 class ResizeTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cell of a release is brought to this version node by node, while it works. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 class RollingUpgradeTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

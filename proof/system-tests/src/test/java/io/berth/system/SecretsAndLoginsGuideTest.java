@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
-@Tag("extended")
 @Timeout(300)
 class SecretsAndLoginsGuideTest {
     @TempDir private Path directory;

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A cell that starts on a machine whose processors others have taken. */
 @Tag("long")
-@Tag("extended")
 @Timeout(300)
 class ShortOfProcessorsTest {
     private static final int BUSY_PER_PROCESSOR = 2;

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** A snapshot of many sandboxes makes callers wait, and that is all that it does. */
 @Tag("long")
-@Tag("extended")
 class SnapshotUnderLoadTest {
     private static final int SANDBOXES = 50_000;
     private static final int FUNCTIONS = 100;

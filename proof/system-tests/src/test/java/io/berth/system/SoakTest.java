@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short soak with all that it can do but strikes. */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 class SoakTest {
     @TempDir Path directory;

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** A candidate can stall while it writes its vote to a busy disk. No supervisor runs here. */
 @Tag("long")
-@Tag("extended")
 class StalledCandidateTest {
     /** Longer than 16 election timeouts, for which a vote is valid. */
     private static final Duration STALL = Duration.ofMillis(8_200);

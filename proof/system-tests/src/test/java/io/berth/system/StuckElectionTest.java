@@ -41,7 +41,6 @@ import org.junit.jupiter.api.Test;
  * nobody. Both have to end, and be started again. One that has voted follows no older leader.
  */
 @Tag("long")
-@Tag("extended")
 class StuckElectionTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int VICTIM = 0;

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 class DaySimulatorTest {
     private static final double MB_NS_PER_GB_HOUR = 1024.0 * 3600e9;

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the rules of load achieve in one simulated minute of hot functions. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 class LoadBalancingTest {
     @ParameterizedTest

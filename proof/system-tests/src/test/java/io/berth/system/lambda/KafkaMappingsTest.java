@@ -42,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mappings on a real Kafka. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

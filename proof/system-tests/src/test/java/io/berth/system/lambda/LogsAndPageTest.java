@@ -254,7 +254,6 @@ class LogsAndPageTest {
 
     @Test
     @Order(6)
-    @Tag("extended")
     void shouldServeAVisitorInABrowser() throws Exception {
         requireBrowser();
         berth(

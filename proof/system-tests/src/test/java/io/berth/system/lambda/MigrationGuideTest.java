@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
  * a container, and the packages come from the repository's {@code node_modules}.
  */
 @Tag("long")
-@Tag("extended")
 @Timeout(400)
 class MigrationGuideTest {
     private static final Path MODULES = Guide.ROOT.resolve("node_modules");

@@ -42,7 +42,6 @@ import software.amazon.awssdk.services.lambda.model.TooManyRequestsException;
 
 /** Two tenants share a front end. No client retries, so a single refusal fails the test. */
 @Tag("long")
-@Tag("extended")
 class NoisyTenantTest {
     private static final int BODY_MEMORY_MIB = 16;
     private static final int LISTERS = 24;

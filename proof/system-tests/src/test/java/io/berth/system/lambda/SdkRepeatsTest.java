@@ -51,7 +51,6 @@ import software.amazon.awssdk.services.lambda.model.LambdaException;
 
 /** The Java SDK, with its own time limits and retries, against front ends behind HAProxy. */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 @Timeout(600)
 class SdkRepeatsTest {

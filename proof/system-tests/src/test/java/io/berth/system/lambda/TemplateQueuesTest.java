@@ -36,7 +36,6 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** The queues of templates, on a real ElasticMQ. */
 @Tag("long")
-@Tag("extended")
 @Tag("concurrent")
 @Timeout(240)
 class TemplateQueuesTest {

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** A rolling restart of all kinds of processes, by address as on servers, and then locally. */
 @Tag("long")
-@Tag("extended")
 @Tag("waiting")
 class WholeRestartTest {
     @Test
