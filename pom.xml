@@ -388,9 +388,9 @@
       </build>
     </profile>
     <profile>
-      <!-- With long-tests, also runs those of benchmarks, plots and the explorer. -->
+      <!-- With long-tests, runs the slice "release" instead: the tests with that tag, which are too slow for every commit. -->
       <id>release-tests</id>
-      <properties><berth.long>long</berth.long></properties>
+      <properties><berth.long>long &amp; release</berth.long></properties>
     </profile>
     <profile>
       <!-- Writes a coverage report to target/site/jacoco in each module. -->

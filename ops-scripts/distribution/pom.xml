@@ -12,6 +12,11 @@
   <packaging>pom</packaging>
   <description>Packs the archive and the Debian package, and tests them as an operator uses them</description>
 
+  <properties>
+    <!-- CI sets this after its first build, so that the archive and the package are built only once. -->
+    <berth.packed>false</berth.packed>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>ops-scripts</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>drills</artifactId></dependency>
@@ -28,6 +33,7 @@
           <finalName>berth-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
+          <skipAssembly>${berth.packed}</skipAssembly>
           <tarLongFileMode>posix</tarLongFileMode>
         </configuration>
         <executions>
@@ -56,6 +62,7 @@
             <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
             <configuration>
               <executable>${java.home}/bin/java</executable>
+              <skip>${berth.packed}</skip>
             </configuration>
             <executions>
               <execution>
@@ -76,6 +83,7 @@
             <groupId>org.vafer</groupId><artifactId>jdeb</artifactId>
             <configuration>
               <deb>${berth.deb}</deb>
+              <skip>${berth.packed}</skip>
               <skipPOMs>false</skipPOMs>
               <attach>false</attach>
               <dataSet>

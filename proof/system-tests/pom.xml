@@ -64,21 +64,6 @@
                 <io.berth.short.lived>true</io.berth.short.lived>
               </systemPropertyVariables>
             </configuration>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration><excludedGroups>concurrent,waiting</excludedGroups></configuration>
-              </execution>
-              <execution>
-                <!-- These classes mostly wait for timeouts, so two of them run at once. -->
-                <id>waiting</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <groups>${berth.long} &amp; waiting</groups>
-                  <forkCount>2</forkCount>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

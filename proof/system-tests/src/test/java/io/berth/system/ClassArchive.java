@@ -27,18 +27,24 @@ public final class ClassArchive {
                     "--enable-native-access=ALL-UNNAMED",
                     "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private ClassArchive() {}
 
     /** Takes the path of the archive as its one argument. */
     public static void main(final String... args) throws IOException, InterruptedException {
         final Path archive = Path.of(args[0]).toAbsolutePath();
         final Path directory = Files.createDirectories(archive.getParent());
+        if (isUsable(archive)) {
+            return;
+        }
         Files.deleteIfExists(archive);
         final Path classes = Files.write(directory.resolve("all.txt"), loadedClasses(directory));
         final Path log = directory.resolve("dump.log");
 
         final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(JAVA);
         command.addAll(MODULE_OPTIONS);
         command.addAll(
                 List.of(
@@ -59,6 +65,17 @@ public final class ClassArchive {
             System.out.println(
                     "The tests run more slowly without a class-data archive; see " + log);
         }
+    }
+
+    /** A JVM refuses the archive of another JVM, or of jars that have changed since. */
+    private static boolean isUsable(final Path archive) throws IOException, InterruptedException {
+        final String option = "-XX:SharedArchiveFile=" + archive;
+        final Process trial =
+                new ProcessBuilder(JAVA, "-Xshare:on", option, "-cp", jars(), "-version")
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+        return trial.waitFor() == 0;
     }
 
     private static Set<String> loadedClasses(final Path directory) throws IOException {
