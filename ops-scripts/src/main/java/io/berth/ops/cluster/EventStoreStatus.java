@@ -4,7 +4,7 @@ import io.berth.events.EventClient;
 import io.berth.events.EventStoreException;
 import io.berth.events.StoreInfo;
 import io.berth.events.state.StoredFormat;
-import io.berth.ops.events.EventReports;
+import io.berth.ops.admin.Reports;
 import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.NodeView;
 import java.io.PrintStream;
@@ -15,11 +15,31 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The event store's part of {@code berth cluster status}. */
-final class EventStoreStatus {
+/** Reports on the event store, for {@code berth cluster status} and {@code berth events list}. */
+public final class EventStoreStatus {
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(5);
 
     private EventStoreStatus() {}
+
+    /** Returns the report of the whole store. */
+    public static Map<String, Object> of(final StoreInfo store) {
+        final Map<String, Object> report = Reports.fields(store);
+        report.put("limits", Reports.fields(store.limits()));
+        report.put("counts", Reports.fields(store.counts()));
+        return report;
+    }
+
+    /** Describes the whole store in one line. */
+    public static String summary(final StoreInfo store) {
+        return "%s waiting, %s running, %s failed; %s of %s MB used%s"
+                .formatted(
+                        store.counts().waiting(),
+                        store.counts().running(),
+                        store.counts().failed(),
+                        store.bytes() >> 20,
+                        store.limits().storeBytes() >> 20,
+                        store.paused() ? "; PAUSED until 'berth events resume --all'" : "");
+    }
 
     /** Returns the report, whose key {@code ok} requires a leader and all members. */
     static Map<String, Object> look(final ClusterNodes cluster, final String endpoints) {
@@ -27,8 +47,8 @@ final class EventStoreStatus {
         report.put("endpoints", endpoints);
         try {
             final StoreInfo store = new EventClient(cluster.handle(), LEADER_LIMIT).status();
-            report.putAll(EventReports.of(store));
-            report.put("summary", EventReports.summary(store));
+            report.putAll(of(store));
+            report.put("summary", summary(store));
         } catch (final EventStoreException ex) {
             report.put("summary", "ALARM: " + ex.getMessage());
         }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.berth.errors.Errors;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.install.ServiceUser;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.function.Supplier;
 
 /** Runs the checks of an installed service as its user, since root passes checks that it fails. */
 public final class ServiceDoctor {
+    private static final String MAIN_CLASS = "io.berth.ops.BerthCommand";
     private static final String CHECK = "service user";
     private static final int INVALID_SETTINGS = 2;
 
@@ -74,11 +74,7 @@ public final class ServiceDoctor {
                                 Path.of(System.getProperty("java.home"), "bin", "java")
                                         .toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(
-                List.of(
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        BerthCommand.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
         command.addAll(List.of("doctor", "--json=-", "--config", file.toString()));
         command.addAll(options);
         final Path errors = Files.createTempFile("berth-doctor", ".log");

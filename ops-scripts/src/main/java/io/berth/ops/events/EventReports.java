@@ -6,7 +6,6 @@ import io.berth.events.InvokeConfig;
 import io.berth.events.QueueInfo;
 import io.berth.events.Schedule;
 import io.berth.events.ScheduleInfo;
-import io.berth.events.StoreInfo;
 import io.berth.events.Target;
 import io.berth.ops.admin.Reports;
 import io.berth.ops.output.Choices;
@@ -17,29 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Turns the event store's responses into reports and messages. */
-public final class EventReports {
+final class EventReports {
 
     private EventReports() {}
-
-    /** Returns the report of the whole store. */
-    public static Map<String, Object> of(final StoreInfo store) {
-        final Map<String, Object> report = Reports.fields(store);
-        report.put("limits", Reports.fields(store.limits()));
-        report.put("counts", Reports.fields(store.counts()));
-        return report;
-    }
-
-    /** Describes the whole store in one line. */
-    public static String summary(final StoreInfo store) {
-        return "%s waiting, %s running, %s failed; %s of %s MB used%s"
-                .formatted(
-                        store.counts().waiting(),
-                        store.counts().running(),
-                        store.counts().failed(),
-                        store.bytes() >> 20,
-                        store.limits().storeBytes() >> 20,
-                        store.paused() ? "; PAUSED until 'berth events resume --all'" : "");
-    }
 
     static Map<String, Object> of(final QueueInfo queue) {
         final Map<String, Object> report = Reports.fields(queue);

@@ -7,6 +7,7 @@ import io.berth.events.QueueInfo;
 import io.berth.events.StoreInfo;
 import io.berth.events.Target;
 import io.berth.ops.cli.Checks;
+import io.berth.ops.cluster.EventStoreStatus;
 import io.berth.ops.output.Choices;
 import io.berth.ops.output.TextTable;
 import io.berth.text.PlainText;
@@ -60,8 +61,8 @@ final class ListCommand extends TenantCommand {
         final Map<String, Object> report = new LinkedHashMap<>();
         if (givenTenant == null) {
             final StoreInfo info = store().status();
-            out.println("event store: " + EventReports.summary(info));
-            report.put("store", EventReports.of(info));
+            out.println("event store: " + EventStoreStatus.summary(info));
+            report.put("store", EventStoreStatus.of(info));
         }
         final List<QueueInfo> queues = queues(givenTenant == null ? "" : tenant());
         report.put("queues", queues.stream().map(EventReports::of).toList());
