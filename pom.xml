@@ -97,7 +97,6 @@
     <!-- Tests: runner, properties, architecture rules. -->
     <junit.version>6.1.3</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.4.1</archunit.version>
     <!-- Tests: unpacks the classes of released versions, which gzip would not fit into the limit for tracked files. -->
     <xz.version>1.10</xz.version>
     <!-- Event source mappings, and tests of the front end: AWS's own clients and signer. -->
@@ -186,7 +185,7 @@
         <groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${aws.sdk.version}</version>
         <type>pom</type><scope>import</scope>
       </dependency>
-      <!-- ArchUnit and AWS's SDK ask for different versions. -->
+      <!-- Libraries ask for older versions of the API than slf4j-nop needs. -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.20</version></dependency>
       <!-- These uncompress the records of Kafka, whose client asks for older versions. -->
@@ -194,7 +193,6 @@
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-1</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

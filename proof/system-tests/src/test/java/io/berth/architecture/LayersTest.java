@@ -1,24 +1,24 @@
 package io.berth.architecture;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.berth.architecture.CompiledClass.ALL;
+import static io.berth.architecture.CompiledClass.packageOf;
+import static io.berth.architecture.CompiledClass.topLevelName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.berth.architecture.CompiledClass.Member;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,12 +26,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The arrows of docs/design/architecture.md: they go one way, and what is pure stays pure. */
+/**
+ * Checks the dependencies that docs/design/architecture.md allows, and that the state machine and
+ * the protocols are deterministic (rule 36).
+ */
 class LayersTest {
-    private static final JavaClasses BERTH =
-            new ClassFileImporter()
-                    .withImportOption(new ImportOption.DoNotIncludeTests())
-                    .importPackages("io.berth");
+    private static final Predicate<String> STATE_MACHINE = in("io.berth.placement");
 
     /** What pure code may use of the JDK. */
     private static final Set<String> PURE_JDK =
@@ -103,28 +103,55 @@ class LayersTest {
     @Test
     void shouldUseOnlyTheAllowedModules() {
         final Set<String> modules = new TreeSet<>();
-        final Map<List<String>, String> used = dependencies(LayersTest::moduleOf);
+        final Map<String, Map<String, String>> used = dependencies(CompiledClass::module);
         for (final String line :
                 ALLOWED.replace("BASE", BASE).replace("PROOF", PROOF).split("\n")) {
-            final String[] words = line.split(" +");
-            modules.add(words[0]);
-            Arrays.stream(words).forEach(word -> used.remove(List.of(words[0], word)));
+            final List<String> words = List.of(line.split(" +"));
+            modules.add(words.get(0));
+            used.getOrDefault(words.get(0), new HashMap<>()).keySet().removeAll(words);
         }
+        assertEquals(modules, used.keySet());
+        used.values().removeIf(Map::isEmpty);
         assertEquals(Map.of(), used);
-        assertEquals(modules, BERTH.stream().map(LayersTest::moduleOf).collect(Collectors.toSet()));
     }
 
     @Test
-    void shouldHaveNoTwoPackagesThatImportEachOther() {
-        final Map<List<String>, String> used =
+    void shouldHaveNoCycleOfPackagesOutsideTheStateMachine() {
+        final Map<String, Map<String, String>> used =
                 dependencies(
-                        one -> one.getPackageName().replaceFirst("(io.berth.placement).*", "$1"));
-        assertEquals(
-                List.of(),
-                used.keySet().stream()
-                        .filter(pair -> used.containsKey(List.of(pair.get(1), pair.get(0))))
-                        .map(used::get)
-                        .toList());
+                        one ->
+                                STATE_MACHINE.test(one.name())
+                                        ? "io.berth.placement"
+                                        : packageOf(one.name()));
+        final Set<String> visited = new HashSet<>();
+        final List<String> cycles = new ArrayList<>();
+        used.keySet().forEach(start -> findCycles(used, List.of(start), visited, cycles));
+        assertEquals(List.of(), cycles);
+    }
+
+    /** Searches depth first from the end of the path. Each cycle is reported with its classes. */
+    private static void findCycles(
+            final Map<String, Map<String, String>> used,
+            final List<String> path,
+            final Set<String> visited,
+            final List<String> cycles) {
+        final int end = path.size() - 1;
+        final int start = path.indexOf(path.get(end));
+        if (start < end) {
+            final StringBuilder cycle = new StringBuilder();
+            for (int i = start; i < end; i++) {
+                cycle.append("\n").append(used.get(path.get(i)).get(path.get(i + 1)));
+            }
+            cycles.add(cycle + "\n");
+        } else if (visited.add(path.get(end))) {
+            for (final String next : used.get(path.get(end)).keySet()) {
+                findCycles(
+                        used,
+                        Stream.concat(path.stream(), Stream.of(next)).toList(),
+                        visited,
+                        cycles);
+            }
+        }
     }
 
     /** The client's and the state machine's PolicySettings are the same thing. */
@@ -133,64 +160,30 @@ class LayersTest {
         final Set<String> seen = new HashSet<>();
         assertEquals(
                 List.of("PolicySettings"),
-                BERTH.stream()
-                        .filter(
-                                one ->
-                                        one.isTopLevelClass()
-                                                && !sourceOf(one)
-                                                        .matches(
-                                                                ".*(/proof/[\\w-]+/target/|io/berth/schemas/|package-info).*"))
-                        .map(JavaClass::getSimpleName)
+                ALL.stream()
+                        .filter(CompiledClass::isProduct)
+                        .map(CompiledClass::name)
+                        .filter(name -> !name.contains("$") && !name.endsWith("package-info"))
+                        .filter(in("io.berth.schemas").negate())
+                        .map(CompiledClass::topLevelName)
                         .filter(name -> !seen.add(name))
                         .toList());
     }
 
     @Test
     void shouldChangeVersionsAndEventSettingsOnlyInTheCatalog() {
-        final String changes =
-                ".*\\.(AdminVersions\\.(?!read)|EventClient\\.(set|copy)DeadLetter).*";
+        final Predicate<Member> isChange =
+                access ->
+                        access.owner().endsWith(".AdminVersions")
+                                        && !access.name().startsWith("read")
+                                || access.owner().endsWith(".EventClient")
+                                        && access.name().matches("(set|copy)DeadLetter.*");
         assertEquals(
                 Set.of("client", "catalog"),
-                BERTH.stream()
-                        .filter(
-                                one ->
-                                        one.getAccessesFromSelf().stream()
-                                                .anyMatch(
-                                                        access ->
-                                                                access.getTarget()
-                                                                        .getFullName()
-                                                                        .matches(changes)))
-                        .map(LayersTest::moduleOf)
+                ALL.stream()
+                        .filter(one -> one.accesses().stream().anyMatch(isChange))
+                        .map(CompiledClass::module)
                         .collect(Collectors.toSet()));
-    }
-
-    /** Maps each pair of parts, of which the first uses the second, to an example. */
-    private static Map<List<String>, String> dependencies(
-            final Function<JavaClass, String> partOf) {
-        final Map<JavaClass, String> parts =
-                BERTH.stream().collect(Collectors.toMap(one -> one, partOf));
-        final Map<List<String>, String> pairs = new HashMap<>();
-        parts.forEach(
-                (user, from) ->
-                        user.getDirectDependenciesFromSelf()
-                                .forEach(
-                                        use -> {
-                                            final String to =
-                                                    parts.getOrDefault(use.getTargetClass(), from);
-                                            if (!to.equals(from)) {
-                                                pairs.putIfAbsent(
-                                                        List.of(from, to), use.getDescription());
-                                            }
-                                        }));
-        return pairs;
-    }
-
-    private static String moduleOf(final JavaClass one) {
-        return sourceOf(one).replaceFirst(".*/([\\w-]+)/target/.*", "$1");
-    }
-
-    private static String sourceOf(final JavaClass one) {
-        return one.getSource().orElseThrow().getUri().toString();
     }
 
     @ParameterizedTest
@@ -214,49 +207,53 @@ class LayersTest {
         "bench,           cluster",
     })
     void shouldKeepPackagesFromThoseAboveThem(final String from, final String to) {
-        final String[] targets =
-                Arrays.stream(to.split("\\s+"))
-                        .map(name -> "io.berth." + name + "..")
-                        .toArray(String[]::new);
-        noClasses()
-                .that()
-                .resideInAPackage("io.berth." + from + "..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(targets)
-                .check(BERTH);
+        assertNoUse(
+                in("io.berth." + from),
+                in(
+                        Arrays.stream(to.split("\\s+"))
+                                .map(name -> "io.berth." + name)
+                                .toArray(String[]::new)));
     }
 
     /** Only what measures side by side has nodes and clients. */
     @Test
     void shouldMeasureTheStateMachineAlone() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.berth.bench")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.berth.node..", "io.berth.client..", "io.berth.bench.latency..")
-                .check(BERTH);
+        assertNoUse(
+                user -> packageOf(user).equals("io.berth.bench"),
+                in("io.berth.node", "io.berth.client", "io.berth.bench.latency"));
     }
 
     /** The codecs of the real processes are one part of the simulation; all else is pure. */
     @Test
     void shouldKeepTheCodecsOfProcessesInOnePlaceOfTheSimulation() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.berth.simulation..")
-                .and(
-                        describe(
-                                "are not its wire",
-                                user -> !user.getFullName().startsWith("io.berth.simulation.Wire")))
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.berth.cluster..",
-                        "io.berth.client.transport..",
-                        "io.berth.worker.transport..")
-                .check(BERTH);
+        assertNoUse(
+                in("io.berth.simulation").and(user -> !user.startsWith("io.berth.simulation.Wire")),
+                in("io.berth.cluster", "io.berth.client.transport", "io.berth.worker.transport"));
+    }
+
+    @Test
+    void shouldKeepTheReplicatedTablesFromTheRules() {
+        assertNoUse(
+                in("io.berth.placement.state"),
+                used -> packageOf(used).equals("io.berth.placement"));
+    }
+
+    /** A node's role, its sessions and the results of its offers differ between nodes. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "IngressAdapter",
+                "RequestDecoder",
+                "IngressDecoder",
+                "OperatorDecoder",
+                "EntryFrame",
+                "FieldChecks"
+            })
+    void shouldDecodeLogEntriesWithoutAeronOrTheEgress(final String decoder) {
+        assertNoUse(
+                in("io.berth.placement", "io.berth.cluster", "io.berth.node")
+                        .and(user -> topLevelName(user).equals(decoder)),
+                in("io.aeron").or(used -> topLevelName(used).matches("EgressSessions|Outbox")));
     }
 
     @ParameterizedTest
@@ -267,15 +264,7 @@ class LayersTest {
                 "io.berth.worker.protocol"
             })
     void shouldKeepPureCodeFromEverythingImpure(final String pure) {
-        assertFalse(
-                BERTH.stream().noneMatch(any -> any.getPackageName().startsWith(pure)),
-                "no classes in " + pure);
-        classes()
-                .that()
-                .resideInAPackage(pure + "..")
-                .should()
-                .onlyDependOnClassesThat(describe("are pure", used -> isPure(pure, used)))
-                .check(BERTH);
+        assertNoUse(in(pure), in(pure).or(LayersTest::isPure).negate());
     }
 
     @ParameterizedTest
@@ -286,56 +275,121 @@ class LayersTest {
                 "io.berth.worker.protocol"
             })
     void shouldGiveTimeAndChanceToPureCodeAsArguments(final String pure) {
-        noClasses()
-                .that()
-                .resideInAPackage(pure + "..")
-                .should()
-                .accessTargetWhere(
-                        new DescribedPredicate<JavaAccess<?>>(
-                                "reads a clock, identity or environment") {
-                            @Override
-                            public boolean test(final JavaAccess<?> access) {
-                                return isImpureCall(
-                                        access.getTargetOwner().getFullName(),
-                                        access.getTarget().getName());
-                            }
-                        })
-                .check(BERTH);
+        assertNone(
+                in(pure),
+                CompiledClass::accesses,
+                access -> isImpureCall(access.owner(), access.name()));
     }
 
     @Test
-    void shouldKeepFloatingPointOutOfTheHeart() {
-        noClasses()
-                .that()
-                .resideInAPackage("io.berth.placement..")
-                .should()
-                .dependOnClassesThat(
-                        describe(
-                                "are floating point",
-                                used ->
-                                        Stream.of(
-                                                        "double",
-                                                        "float",
-                                                        "java.lang.Double",
-                                                        "java.lang.Float")
-                                                .anyMatch(name -> name.equals(used.getFullName()))))
-                .check(BERTH);
+    void shouldKeepStreamsAndThreadsOutOfTheStateMachine() {
+        assertNoUse(STATE_MACHINE, in("java.util.stream").or(LayersTest::isThread));
     }
 
-    private static boolean isPure(final String pure, final JavaClass used) {
-        final JavaClass element = used.getBaseComponentType();
-        final String name = element.getPackageName();
-        return element.isPrimitive()
-                || name.startsWith(pure)
-                || name.startsWith("io.berth.schemas")
+    /** The order in a hash map is no part of the state: it differs after a snapshot. */
+    @Test
+    void shouldIterateOverNoHashMapInTheStateMachine() {
+        assertNoUse(
+                STATE_MACHINE,
+                Pattern.compile("java\\.util\\.(Linked|Identity|Weak)?Hash(Map|Set|table)")
+                        .asMatchPredicate());
+        final String iterations =
+                "forEach|longForEach|intForEach|iterator|entrySet|keySet|values|stream"
+                        + "|replaceAllLong|toArray";
+        assertNone(
+                STATE_MACHINE,
+                CompiledClass::accesses,
+                access ->
+                        packageOf(access.owner()).equals("org.agrona.collections")
+                                && access.name().matches(iterations));
+    }
+
+    @Test
+    void shouldKeepFloatingPointOutOfTheStateMachine() {
+        final Predicate<Member> isFloating =
+                member -> member.descriptor().replaceAll("L[^;]*;", "").matches(".*[FD].*");
+        assertNoUse(STATE_MACHINE, Set.of("java.lang.Double", "java.lang.Float")::contains);
+        assertNone(STATE_MACHINE, CompiledClass::members, isFloating);
+        assertNone(
+                STATE_MACHINE,
+                CompiledClass::accesses,
+                access -> access.owner().equals("java.lang.Math") && isFloating.test(access));
+    }
+
+    /** Maps each part to the other parts that it uses, and each of those to an example. */
+    private static Map<String, Map<String, String>> dependencies(
+            final Function<CompiledClass, String> partOf) {
+        final Map<String, String> parts = new HashMap<>();
+        ALL.forEach(one -> parts.put(one.name(), partOf.apply(one)));
+        final Map<String, Map<String, String>> dependencies = new TreeMap<>();
+        for (final CompiledClass user : ALL) {
+            final String from = partOf.apply(user);
+            final Map<String, String> targets =
+                    dependencies.computeIfAbsent(from, part -> new TreeMap<>());
+            for (final String used : user.uses()) {
+                final String to = parts.getOrDefault(used, from);
+                if (!to.equals(from)) {
+                    targets.computeIfAbsent(to, part -> user.name() + " uses " + used);
+                }
+            }
+        }
+        return dependencies;
+    }
+
+    private static void assertNoUse(
+            final Predicate<String> users, final Predicate<String> forbidden) {
+        assertNone(users, CompiledClass::uses, forbidden);
+    }
+
+    /** Also fails if no class is selected, so that a renamed package cannot disable its rule. */
+    private static <T> void assertNone(
+            final Predicate<String> users,
+            final Function<CompiledClass, ? extends Iterable<T>> contents,
+            final Predicate<T> forbidden) {
+        final List<CompiledClass> selected =
+                ALL.stream().filter(one -> users.test(one.name())).toList();
+        assertFalse(selected.isEmpty(), "the rule applies to no class");
+        final List<String> violations = new ArrayList<>();
+        for (final CompiledClass user : selected) {
+            for (final T content : contents.apply(user)) {
+                if (forbidden.test(content)) {
+                    violations.add(user.name() + " uses " + content);
+                }
+            }
+        }
+        assertEquals(List.of(), violations);
+    }
+
+    /** Selects the names of classes in these packages and their subpackages. */
+    private static Predicate<String> in(final String... packages) {
+        return Stream.of(packages)
+                .map(name -> name + ".")
+                .<Predicate<String>>map(prefix -> className -> className.startsWith(prefix))
+                .reduce(Predicate::or)
+                .orElseThrow();
+    }
+
+    private static boolean isPure(final String className) {
+        final String name = packageOf(className);
+        return name.startsWith("io.berth.schemas")
                 || name.equals("io.berth.wire")
                 || name.equals("org.agrona")
                 || name.equals("org.agrona.collections")
                 || name.equals("org.agrona.sbe")
-                || name.equals("org.agrona.concurrent")
-                        && element.getSimpleName().equals("UnsafeBuffer")
-                || element.getFullName().equals("java.nio.ByteOrder")
-                || PURE_JDK.contains(name) && !IMPURE_CLASSES.contains(element.getFullName());
+                || className.equals("org.agrona.concurrent.UnsafeBuffer")
+                || className.equals("java.nio.ByteOrder")
+                || PURE_JDK.contains(name) && !IMPURE_CLASSES.contains(className);
+    }
+
+    /** A thread class of the state machine itself shows in its use of a superclass. */
+    private static boolean isThread(final String className) {
+        try {
+            return !STATE_MACHINE.test(className)
+                    && Thread.class.isAssignableFrom(
+                            Class.forName(className, false, LayersTest.class.getClassLoader()));
+        } catch (final ClassNotFoundException missing) {
+            throw new AssertionError(missing);
+        }
     }
 
     /** {@code System.arraycopy} is as pure as it gets; the rest of {@code System} is not. */
@@ -346,10 +400,5 @@ class LayersTest {
             case "java.lang.Object" -> member.equals("wait") || member.startsWith("notify");
             default -> false;
         };
-    }
-
-    private static DescribedPredicate<JavaClass> describe(
-            final String description, final java.util.function.Predicate<JavaClass> predicate) {
-        return DescribedPredicate.describe(description, predicate);
     }
 }
