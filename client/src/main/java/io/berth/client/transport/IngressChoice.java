@@ -4,7 +4,7 @@ import io.aeron.ChannelUri;
 import io.aeron.cluster.client.AeronCluster;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.KnownNodes;
-import io.berth.transport.AeronFields;
+import io.berth.transport.AeronMember;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -25,6 +25,7 @@ final class IngressChoice {
     private boolean usesConfigured;
 
     IngressChoice(final String ingress) {
+        AeronMember.Component.SESSION.lookUpMembers();
         known = KnownNodes.of(ingress);
         configured = known.configured();
     }
@@ -77,8 +78,8 @@ final class IngressChoice {
     /** Aeron keeps the list of a redirect to itself. */
     private static String ofRedirect(final AeronCluster session) {
         final Map<Object, Object> all = new TreeMap<>();
-        ((Map<?, ?>) AeronFields.read(session, "endpointByIdMap"))
-                .forEach((id, member) -> all.put(id, AeronFields.read(member, "endpoint")));
+        ((Map<?, ?>) AeronMember.NODES_BY_ID.read(session))
+                .forEach((id, member) -> all.put(id, AeronMember.NODE_ENDPOINT.read(member)));
         all.put(session.leaderMemberId(), leaderOf(session));
         return all.keySet().stream()
                 .map(id -> id + "=" + all.get(id))

@@ -13,7 +13,7 @@ import io.aeron.logbuffer.Header;
 import io.berth.node.member.NodeAccess;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.ResumeSessionDecoder;
-import io.berth.transport.AeronFields;
+import io.berth.transport.AeronMember;
 import io.berth.wire.Grant;
 import io.berth.wire.SessionCredentials;
 import java.security.MessageDigest;
@@ -57,11 +57,11 @@ public final class IngressGuard implements ControlledFragmentHandler {
      * must happen before the first election finishes.
      */
     public void install(final ConsensusModule module) {
-        final Object adapter =
-                AeronFields.read(AeronFields.read(module, "conductor"), "ingressAdapter");
-        final String assembler = "udpFragmentAssembler";
-        consensus = ((ControlledFragmentAssembler) AeronFields.read(adapter, assembler)).delegate();
-        AeronFields.write(adapter, assembler, new IngressAssembler(this));
+        final Object adapter = AeronMember.INGRESS_ADAPTER.read(AeronMember.CONDUCTOR.read(module));
+        consensus =
+                ((ControlledFragmentAssembler) AeronMember.INGRESS_ASSEMBLER.read(adapter))
+                        .delegate();
+        AeronMember.INGRESS_ASSEMBLER.write(adapter, new IngressAssembler(this));
     }
 
     /** Returns the response channel of the connect request being handled. */

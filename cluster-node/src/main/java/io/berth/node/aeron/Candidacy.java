@@ -6,7 +6,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.berth.node.member.FailoverTimings;
-import io.berth.transport.AeronFields;
+import io.berth.transport.AeronMember;
 import java.lang.invoke.MethodHandle;
 import org.agrona.LangUtil;
 
@@ -42,18 +42,13 @@ public final class Candidacy {
     }
 
     public void install(final ConsensusModule module) {
-        final Object agent = AeronFields.read(module, "conductor");
+        final Object agent = AeronMember.CONDUCTOR.read(module);
         internals =
                 new Internals(
                         module.context(),
-                        (ClusterMember[]) AeronFields.read(agent, "activeMembers"),
-                        (ClusterMember) AeronFields.read(agent, "thisMember"),
-                        AeronFields.method(
-                                        agent.getClass(),
-                                        "enterElection",
-                                        boolean.class,
-                                        String.class)
-                                .bindTo(agent));
+                        (ClusterMember[]) AeronMember.ACTIVE_MEMBERS.read(agent),
+                        (ClusterMember) AeronMember.THIS_MEMBER.read(agent),
+                        AeronMember.ENTER_ELECTION.handle().bindTo(agent));
     }
 
     public void reluctant(final boolean reluctant) {

@@ -4,8 +4,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
-import io.berth.transport.AeronFields;
-import java.lang.reflect.Field;
+import io.berth.transport.AeronMember;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -96,14 +95,13 @@ public final class NewLeaderGrace {
     /** Installs hooks that refresh the module's timestamps, as it reads its timeout only once. */
     public void install(final ConsensusModule module) {
         final ConsensusModule.Context context = module.context();
-        final Object agent = AeronFields.read(module, "conductor");
-        final ClusterMember[] members = (ClusterMember[]) AeronFields.read(agent, "activeMembers");
-        final Field leaderHeard = AeronFields.find(agent.getClass(), "timeOfLastLogUpdateNs");
+        final Object agent = AeronMember.CONDUCTOR.read(module);
+        final ClusterMember[] members = (ClusterMember[]) AeronMember.ACTIVE_MEMBERS.read(agent);
         final IdleStrategy idleStrategy = context.idleStrategy();
         install(
                 nowNs -> {
                     if (context.clusterNodeRoleCounter().get() != Cluster.Role.LEADER.code()) {
-                        AeronFields.setLong(leaderHeard, agent, nowNs);
+                        AeronMember.TIME_OF_LAST_LOG_UPDATE.writeLong(agent, nowNs);
                         return;
                     }
                     for (final ClusterMember member : members) {

@@ -42,6 +42,7 @@ import io.berth.node.repair.NodeRepair;
 import io.berth.node.roster.ConsensusGuard;
 import io.berth.node.roster.MemberMover;
 import io.berth.node.storage.CodeKeeper;
+import io.berth.transport.AeronMember;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.ProcessClock;
@@ -86,6 +87,10 @@ public class GroupContext extends MemberContext {
 
     public GroupContext(final NodeConfiguration configuration) {
         super(configuration);
+        // A member may open its first session long after its start.
+        for (final AeronMember.Component component : AeronMember.Component.values()) {
+            component.lookUpMembers();
+        }
         candidacy = new Candidacy(configuration.failover());
         mover = new MemberMover(configuration.memberList());
         sessionLimits = new SessionLimits(configuration.maxSessions());

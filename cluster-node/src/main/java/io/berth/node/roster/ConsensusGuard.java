@@ -14,7 +14,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.berth.node.member.MemberList;
 import io.berth.node.member.RosterFile;
-import io.berth.transport.AeronFields;
+import io.berth.transport.AeronMember;
 import org.agrona.DirectBuffer;
 
 /**
@@ -50,10 +50,9 @@ public final class ConsensusGuard implements FragmentHandler {
      */
     public static void install(final ConsensusModule module, final MemberList members) {
         final Object adapter =
-                AeronFields.read(AeronFields.read(module, "conductor"), "consensusAdapter");
-        AeronFields.write(
+                AeronMember.CONSENSUS_ADAPTER.read(AeronMember.CONDUCTOR.read(module));
+        AeronMember.CONSENSUS_ASSEMBLER.write(
                 adapter,
-                "fragmentAssembler",
                 new FragmentAssembler(new ConsensusGuard(members, (FragmentHandler) adapter)));
     }
 

@@ -6,7 +6,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.MemberList;
-import io.berth.transport.AeronFields;
+import io.berth.transport.AeronMember;
 import java.util.List;
 
 /**
@@ -32,14 +32,13 @@ public final class MemberMover {
         if (current == applied || module == null) {
             return;
         }
-        final Object agent = AeronFields.read(module, "conductor");
-        final ClusterMember[] active = (ClusterMember[]) AeronFields.read(agent, "activeMembers");
+        final Object agent = AeronMember.CONDUCTOR.read(module);
+        final ClusterMember[] active = (ClusterMember[]) AeronMember.ACTIVE_MEMBERS.read(agent);
         for (final MemberEndpoints wanted : current) {
             final ClusterMember member = ClusterMember.findMember(active, wanted.id());
             if (!member.consensusEndpoint().equals(wanted.consensus())) {
                 move(agent, member, wanted);
-                AeronFields.write(
-                        agent, "ingressEndpoints", ClusterMember.ingressEndpoints(active));
+                AeronMember.INGRESS_ENDPOINTS.write(agent, ClusterMember.ingressEndpoints(active));
             }
         }
         applied = current;
@@ -48,22 +47,23 @@ public final class MemberMover {
     private void move(final Object agent, final ClusterMember member, final MemberEndpoints to) {
         final ConsensusModule.Context context = module.context();
         // Only a leader has this publication.
-        if (AeronFields.read(AeronFields.read(agent, "logPublisher"), "publication")
+        if (AeronMember.LOG_PUBLICATION.read(AeronMember.LOG_PUBLISHER.read(agent))
                 instanceof final Publication log) {
             log.asyncRemoveDestination(
                     ChannelUri.createDestinationUri(context.logChannel(), member.logEndpoint()));
             log.asyncAddDestination(
                     ChannelUri.createDestinationUri(context.logChannel(), to.log()));
         }
-        for (final String[] endpoint : to.endpoints()) {
-            AeronFields.write(member, endpoint[0] + "Endpoint", endpoint[1]);
-        }
-        AeronFields.write(
-                member, "endpoints", MemberEndpoints.format(List.of(to)).split(",", 2)[1]);
-        AeronFields.write(member, "consensusChannel", null);
+        AeronMember.INGRESS_ENDPOINT.write(member, to.ingress());
+        AeronMember.CONSENSUS_ENDPOINT.write(member, to.consensus());
+        AeronMember.LOG_ENDPOINT.write(member, to.log());
+        AeronMember.CATCHUP_ENDPOINT.write(member, to.catchup());
+        AeronMember.ARCHIVE_ENDPOINT.write(member, to.archive());
+        AeronMember.ENDPOINTS.write(member, MemberEndpoints.format(List.of(to)).split(",", 2)[1]);
+        AeronMember.CONSENSUS_CHANNEL.write(member, null);
         member.closePublication(context.countedErrorHandler());
         ClusterMember.addConsensusPublication(
-                (ClusterMember) AeronFields.read(agent, "thisMember"),
+                (ClusterMember) AeronMember.THIS_MEMBER.read(agent),
                 member,
                 context.consensusChannel(),
                 context.consensusStreamId(),

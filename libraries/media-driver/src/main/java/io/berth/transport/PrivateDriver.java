@@ -14,11 +14,12 @@ public final class PrivateDriver {
 
     /** Does what {@link MediaDriver#launch} does, but with a directory of mode 700. */
     public static MediaDriver launch(final MediaDriver.Context context) {
+        AeronMember.Component.DRIVER.lookUpMembers();
         // Aeron deletes a directory that exists, so it cannot be prepared. Changing the mode
         // afterwards would be too late for files that another user has opened by then.
         final Directory directory =
                 new Directory(context.concludeAeronDirectory().aeronDirectory());
-        AeronFields.write(context, "aeronDirectory", directory);
+        AeronMember.AERON_DIRECTORY.write(context, directory);
         final MediaDriver driver = MediaDriver.launch(context);
         if (!directory.isCreated) {
             driver.close();

@@ -5,7 +5,6 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.PublicationImage;
 import io.aeron.protocol.StatusMessageFlyweight;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,11 +18,6 @@ import java.util.List;
  * thread.
  */
 final class ResponseHandshake {
-    private static final Field STATUS_DEADLINE =
-            AeronFields.find(PublicationImage.class, "nextSmDeadlineNs");
-    private static final Field LAST_SETUP =
-            AeronFields.find(NetworkPublication.class, "timeOfLastSetupNs");
-
     private final MediaDriver.Context context;
 
     /** The publications whose receivers have not asked for the SETUP frame yet. */
@@ -34,12 +28,11 @@ final class ResponseHandshake {
     }
 
     void onAdded(final NetworkPublication publication) {
-        final Object receiver =
-                AeronFields.read(AeronFields.read(context, "receiverProxy"), "receiver");
+        final Object receiver = AeronMember.RECEIVER.read(AeronMember.RECEIVER_PROXY.read(context));
         for (final PublicationImage requests :
-                (PublicationImage[]) AeronFields.read(receiver, "publicationImages")) {
+                (PublicationImage[]) AeronMember.PUBLICATION_IMAGES.read(receiver)) {
             if (requests.correlationId() == publication.responseCorrelationId()) {
-                AeronFields.setLong(STATUS_DEADLINE, requests, longAgoNs());
+                AeronMember.STATUS_DEADLINE.writeLong(requests, longAgoNs());
                 announced.add(publication);
             }
         }
@@ -57,7 +50,7 @@ final class ResponseHandshake {
             final NetworkPublication publication = announced.get(i);
             if (publication.sessionId() == message.sessionId()
                     && publication.streamId() == message.streamId()) {
-                AeronFields.setLong(LAST_SETUP, announced.remove(i), longAgoNs());
+                AeronMember.TIME_OF_LAST_SETUP.writeLong(announced.remove(i), longAgoNs());
             }
         }
     }

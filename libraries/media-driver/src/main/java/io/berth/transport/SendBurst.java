@@ -24,8 +24,7 @@ final class SendBurst {
     /** A shorter datagram would usually have had room for the next frame. */
     private static final int FULL_LENGTH = 1_024;
 
-    private static final MethodHandle SEND =
-            AeronFields.method(NetworkPublication.class, "send", long.class);
+    private static final MethodHandle SEND = AeronMember.SEND.handle();
 
     private final BiInt2ObjectMap<NetworkPublication> publications = new BiInt2ObjectMap<>();
     private final UnsafeBuffer header = new UnsafeBuffer();
