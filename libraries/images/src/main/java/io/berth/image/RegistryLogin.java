@@ -6,17 +6,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.berth.config.TextFile;
 import io.berth.errors.Errors;
+import io.berth.programs.Subprocess;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -133,29 +132,23 @@ record RegistryLogin(String user, String secret) {
                 new ProcessBuilder(program.getPath(), "get")
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().putAll(environment);
-        final Process process = builder.start();
+        final Subprocess result;
         try {
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(
-                        (image.registry().equals(ImageReference.DOCKER_HUB)
-                                        ? DOCKER_HUB_KEY
-                                        : image.registry())
-                                .getBytes(UTF_8));
-            } catch (final IOException ignored) {
-                // The helper has answered without reading.
-            }
-            // A login fits into the pipe's buffer.
-            if (!process.waitFor(RegistryHttp.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException(name + " did not respond in time: unlock its store");
-            }
-            final InputStream out = process.getInputStream();
-            final JsonNode answer = ImageDocuments.parse(out.readNBytes(out.available()));
-            return of(answer.path("Username").asText(""), answer.path("Secret").asText(""));
-        } catch (final InterruptedException stop) {
+            result =
+                    Subprocess.run(
+                            builder,
+                            image.registry().equals(ImageReference.DOCKER_HUB)
+                                    ? DOCKER_HUB_KEY
+                                    : image.registry(),
+                            RegistryHttp.PATIENCE);
+        } catch (final InterruptedIOException stop) {
             throw RegistryHttp.interrupted();
-        } finally {
-            process.destroyForcibly();
         }
+        if (result.timedOut()) {
+            throw new IOException(name + " did not respond in time: unlock its store");
+        }
+        final JsonNode answer = ImageDocuments.parse(result.output().getBytes(UTF_8));
+        return of(answer.path("Username").asText(""), answer.path("Secret").asText(""));
     }
 
     boolean isRefreshToken() {

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.programs.Subprocess;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.epoll.Epoll;
@@ -125,14 +126,14 @@ final class HostGuest implements Guest {
         }
         connections = accepted;
         if (spec.extensions().isEmpty()) {
-            Programs.send(process, "\n" + entry);
+            Subprocess.send(process, "\n" + entry);
         } else {
             // Lets extensions that run as another user open /dev/stdout.
             ProcFiles.PROC.resolve(process.pid() + "/fd/2").toFile().setWritable(true, false);
             extensions =
                     new ExtensionPipe(
                             process.getErrorStream(),
-                            () -> Programs.send(process, ""),
+                            () -> Subprocess.send(process, ""),
                             spec.extensions().size(),
                             this::endOf);
             threads.execute(extensions::pump);
@@ -149,7 +150,7 @@ final class HostGuest implements Guest {
                 () -> HostSpare.startScript(parts.confinement(), blank, serial, directory),
                 () -> "cd " + GuestFiles.CODE + "; printf '\\0' >&2\n" + entryScript(blank),
                 accepted);
-        Programs.send(process, "");
+        Subprocess.send(process, "");
     }
 
     /**

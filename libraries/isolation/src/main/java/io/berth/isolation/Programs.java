@@ -2,12 +2,13 @@ package io.berth.isolation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.programs.Subprocess;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ final class Programs {
     /** The timeout for helper programs, long enough not to mistake a busy host for a broken one. */
     static final long PATIENCE_SECONDS = 60;
 
-    private static final long LONGEST_MINUTES = 30;
+    private static final Duration LONGEST_RUN = Duration.ofMinutes(30);
     private static final Optional<String> SETSID = find("setsid");
 
     private Programs() {}
@@ -36,10 +37,8 @@ final class Programs {
     }
 
     static Optional<String> find(final String name) {
-        return Stream.of((SYSTEM_PATH + ":" + System.getenv("PATH")).split(":"))
-                .map(directory -> new File(directory, name))
-                .filter(file -> file.isAbsolute() && file.isFile() && file.canExecute())
-                .map(File::getPath)
+        return Subprocess.find(SYSTEM_PATH + ":" + System.getenv("PATH"), name)
+                .map(Path::toString)
                 .findFirst();
     }
 
@@ -63,19 +62,9 @@ final class Programs {
         return builder.redirectErrorStream(true);
     }
 
-    /** Runs a program whose output is short, and returns the output. */
+    /** Runs a program, and returns its output as one line. */
     static String run(final List<String> command, final String input) throws IOException {
-        final Process process = builder(command).start();
-        try {
-            send(process, input);
-            if (!awaitExit(process, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS))
-                    || process.exitValue() != 0) {
-                throw new IOException(said(process.getInputStream()));
-            }
-            return said(process.getInputStream());
-        } finally {
-            process.destroyForcibly();
-        }
+        return oneLine(outputOf(builder(command), input, Duration.ofSeconds(PATIENCE_SECONDS)));
     }
 
     /** Runs a program that may take minutes, and returns its output. */
@@ -84,36 +73,23 @@ final class Programs {
     }
 
     static List<String> linesOf(final ProcessBuilder builder) throws IOException {
-        final Process process = builder.start();
-        process.onExit()
-                .orTimeout(LONGEST_MINUTES, TimeUnit.MINUTES)
-                .exceptionally(late -> process.destroyForcibly());
-        try (InputStream output = process.getInputStream()) {
-            send(process, "");
-            final String said = new String(output.readAllBytes(), UTF_8);
-            if (!awaitExit(process, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS))
-                    || process.exitValue() != 0) {
-                throw new IOException(oneLine(said));
-            }
-            return said.lines().toList();
-        } finally {
-            process.destroyForcibly();
+        return outputOf(builder, "", LONGEST_RUN).lines().toList();
+    }
+
+    private static String outputOf(
+            final ProcessBuilder builder, final String input, final Duration timeout)
+            throws IOException {
+        final Subprocess result = Subprocess.runUninterruptibly(builder, input, timeout);
+        if (!result.succeeded()) {
+            throw new IOException(oneLine(result.output()));
         }
+        return result.output();
     }
 
     /** Returns one of this package's scripts. */
     static String resource(final String name) throws IOException {
         try (InputStream script = Programs.class.getResourceAsStream(name)) {
             return new String(script.readAllBytes(), UTF_8);
-        }
-    }
-
-    /** Writes the input to a process and closes its standard input. */
-    static void send(final Process process, final String input) {
-        try (OutputStream stream = process.getOutputStream()) {
-            stream.write(input.getBytes(UTF_8));
-        } catch (final IOException ignored) {
-            // The process has exited; its status and output give the reason.
         }
     }
 

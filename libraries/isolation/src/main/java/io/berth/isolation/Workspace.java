@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.programs.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -96,7 +97,7 @@ final class Workspace implements AutoCloseable {
     }
 
     private static void finish(final Process sweeper) {
-        Programs.send(sweeper, "");
+        Subprocess.send(sweeper, "");
         Programs.awaitExit(sweeper, TimeUnit.SECONDS.toMillis(Programs.PATIENCE_SECONDS));
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.programs.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ class NothingLeftTest {
             Launchers.cleanUp(directory);
             assertEquals(List.of(), KernelFiles.list(directory));
         } finally {
-            Programs.send(other, "");
+            Subprocess.send(other, "");
         }
         assertEquals(0, other.onExit().join().exitValue());
     }

@@ -2,6 +2,7 @@ package io.berth.ops.runtimes;
 
 import io.berth.errors.UserError;
 import io.berth.ops.layers.Installer;
+import io.berth.programs.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The program that installs packages from conda-forge. Its own settings name mirrors and proxies.
@@ -20,9 +20,8 @@ record Conda(Path program) {
         final List<String> candidates = new ArrayList<>();
         candidates.add(environment.getOrDefault("MAMBA_EXE", ""));
         for (final String name : List.of("micromamba", "mamba", "conda")) {
-            Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-                    .filter(directory -> directory.startsWith("/"))
-                    .forEach(directory -> candidates.add(directory + "/" + name));
+            Subprocess.find(environment.getOrDefault("PATH", ""), name)
+                    .forEach(program -> candidates.add(program.toString()));
         }
         candidates.add(environment.getOrDefault("CONDA_EXE", ""));
         return candidates.stream()

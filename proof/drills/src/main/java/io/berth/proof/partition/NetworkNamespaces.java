@@ -2,6 +2,7 @@ package io.berth.proof.partition;
 
 import io.berth.errors.Failure;
 import io.berth.ops.local.ProcessPlaces;
+import io.berth.programs.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,7 +192,7 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         final String namespace = run.namespace("trial");
         final String veth = run.veth(0);
         try {
-            SystemCommand made = SystemCommand.tryRun(List.of("ip", "netns", "add", namespace));
+            Subprocess made = SystemCommand.tryRun(List.of("ip", "netns", "add", namespace));
             if (made.succeeded()) {
                 made =
                         SystemCommand.tryRun(
@@ -206,7 +207,9 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
             }
             return made.succeeded()
                     ? Optional.empty()
-                    : Optional.of("network namespaces are not allowed here: " + made.reason());
+                    : Optional.of(
+                            "network namespaces are not allowed here: "
+                                    + SystemCommand.reason(made));
         } finally {
             SystemCommand.tryRun(List.of("ip", "link", "del", run.bridge()));
             SystemCommand.tryRun(List.of("ip", "link", "del", veth));

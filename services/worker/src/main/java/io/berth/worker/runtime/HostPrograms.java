@@ -1,20 +1,17 @@
 package io.berth.worker.runtime;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.FileTrees;
-import java.io.File;
+import io.berth.programs.Subprocess;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,10 +34,7 @@ public final class HostPrograms {
 
     /** Returns all executables with this name on PATH. */
     public static List<Path> onPath(final String name) {
-        return searchPath().stream()
-                .map(directory -> directory.resolve(name))
-                .filter(HostPrograms::isProgram)
-                .toList();
+        return Subprocess.find(searchPath(), name).toList();
     }
 
     /**
@@ -50,30 +44,19 @@ public final class HostPrograms {
     static List<Path> matchingOnPath(final String regex) {
         final Pattern name = Pattern.compile(regex);
         final List<Path> found = new ArrayList<>();
-        for (final Path directory : searchPath()) {
+        for (final Path directory : Subprocess.directories(searchPath())) {
             final String[] names = directory.endsWith("shims") ? null : directory.toFile().list();
             Stream.of(names == null ? new String[0] : names)
                     .filter(name.asMatchPredicate())
                     .map(directory::resolve)
-                    .filter(HostPrograms::isProgram)
+                    .filter(Subprocess::isProgram)
                     .forEach(found::add);
         }
         return found;
     }
 
-    private static List<Path> searchPath() {
-        return Stream.of(System.getenv().getOrDefault("PATH", "/usr/bin").split(File.pathSeparator))
-                .flatMap(HostPrograms::absolute)
-                .toList();
-    }
-
-    /** Skips a path that is relative, or that the current locale cannot encode. */
-    private static Stream<Path> absolute(final String path) {
-        try {
-            return Stream.of(Path.of(path)).filter(Path::isAbsolute);
-        } catch (final InvalidPathException ignored) {
-            return Stream.empty();
-        }
+    private static String searchPath() {
+        return System.getenv().getOrDefault("PATH", "/usr/bin");
     }
 
     /**
@@ -87,13 +70,13 @@ public final class HostPrograms {
     /** Returns {@code bin/NAME} of each installation in these directories, the newest first. */
     static List<Path> installedIn(final String name, final String... directories) {
         return Stream.of(directories)
-                .flatMap(HostPrograms::absolute)
+                .flatMap(Subprocess::absolute)
                 .flatMap(directory -> list(directory).stream())
                 .sorted(
                         Comparator.comparing(
                                 home -> home.getFileName().toString(), BY_VERSION.reversed()))
                 .map(home -> home.resolve("bin").resolve(name))
-                .filter(HostPrograms::isProgram)
+                .filter(Subprocess::isProgram)
                 .toList();
     }
 
@@ -115,10 +98,6 @@ public final class HostPrograms {
         }
     }
 
-    static boolean isProgram(final Path file) {
-        return Files.isExecutable(file) && !Files.isDirectory(file);
-    }
-
     /** Returns the start of a file, with one character for each byte. */
     static String head(final Path file, final int bytes) throws IOException {
         try (InputStream content = Files.newInputStream(file)) {
@@ -126,21 +105,17 @@ public final class HostPrograms {
         }
     }
 
-    /** Runs a command and returns its output, which must fit into the pipe's buffer. */
+    /** Runs a command and returns its output, whatever its exit code. */
     public static String run(final String... command) throws IOException {
-        final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (InputStream output = process.getInputStream()) {
-            process.getOutputStream().close();
-            if (!process.waitFor(LIMIT_S, TimeUnit.SECONDS)) {
-                throw new IOException(command[0] + " did not answer within " + LIMIT_S + " s");
-            }
-            return new String(output.readNBytes(output.available()), UTF_8);
-        } catch (final InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        } finally {
-            process.destroyForcibly();
+        final Subprocess result =
+                Subprocess.run(
+                        new ProcessBuilder(command).redirectErrorStream(true),
+                        "",
+                        Duration.ofSeconds(LIMIT_S));
+        if (result.timedOut()) {
+            throw new IOException(command[0] + " did not answer within " + LIMIT_S + " s");
         }
+        return result.output();
     }
 
     /** Runs a command and returns the rest of each line that has the prefix; fails if none has. */

@@ -2,6 +2,7 @@ package io.berth.worker.runtime;
 
 import io.berth.code.FunctionRuntime;
 import io.berth.config.ProcessProperties;
+import io.berth.programs.Subprocess;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ public record Offer(
             return null;
         }
         // The whole value comes first, because a path may contain a comma.
-        if (given.contains("/") && HostPrograms.isProgram(properties.path(key))) {
+        if (given.contains("/") && Subprocess.isProgram(properties.path(key))) {
             final List<Path> only =
                     Stream.of(properties.path(key).toAbsolutePath()).filter(canRun).toList();
             return of(runtime, only, only);
@@ -124,7 +125,7 @@ public record Offer(
                     entry.startsWith("~/")
                             ? Path.of(System.getProperty("user.home"), entry.substring(2))
                             : Path.of(entry).toAbsolutePath();
-            return HostPrograms.isProgram(path) ? List.of(path) : List.of();
+            return Subprocess.isProgram(path) ? List.of(path) : List.of();
         } catch (final InvalidPathException invalid) {
             return List.of();
         }

@@ -4,6 +4,7 @@ import io.berth.code.CodeCache;
 import io.berth.code.ImagePaths;
 import io.berth.code.Manifest;
 import io.berth.isolation.Launcher;
+import io.berth.programs.Subprocess;
 import io.berth.worker.sandbox.SandboxSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -182,7 +183,7 @@ final class SandboxDraft {
         for (final Path file : files) {
             final String seen = root + "/extensions/" + file.getFileName();
             final Path program = manifest.isImage() ? new ImagePaths(code).locate(seen) : file;
-            if (HostPrograms.isProgram(program)) {
+            if (Subprocess.isProgram(program)) {
                 byName.put(file.getFileName().toString(), seen);
             } else if (Files.isRegularFile(program)) {
                 notes.accept("warning: " + seen + " is not started, because it is not executable");

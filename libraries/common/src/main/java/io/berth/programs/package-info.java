@@ -1,0 +1,2 @@
+/** Finds and runs the programs of this host. */
+package io.berth.programs;
