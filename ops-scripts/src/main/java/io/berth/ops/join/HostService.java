@@ -1,20 +1,19 @@
 package io.berth.ops.join;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.ServiceUser;
+import io.berth.ops.local.HttpProbe;
 import io.berth.registry.join.HostRole;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -54,30 +53,16 @@ enum HostService {
 
     /** Returns why the service is not ready, or nothing if it is. */
     Optional<String> whyNotReady() {
-        String reason;
-        try {
-            final HttpURLConnection http =
-                    (HttpURLConnection)
-                            URI.create("http://" + stored(HttpAddress.KEY, "") + "/ready")
-                                    .toURL()
-                                    .openConnection(Proxy.NO_PROXY);
-            http.setConnectTimeout(TIMEOUT_MS);
-            http.setReadTimeout(TIMEOUT_MS);
-            try (InputStream in =
-                    http.getResponseCode() == HttpURLConnection.HTTP_OK
-                            ? http.getInputStream()
-                            : http.getErrorStream()) {
-                if (http.getResponseCode() == HttpURLConnection.HTTP_OK) {
-                    return Optional.empty();
-                }
-                reason =
-                        in == null
-                                ? "it gave no reason"
-                                : new String(in.readAllBytes(), UTF_8).strip();
-            }
-        } catch (final IOException ex) {
-            reason = "it does not respond";
+        final InetSocketAddress address =
+                HttpAddress.read(ProcessProperties.load(file(), Map.of(), new Properties()));
+        final String response = address == null ? "" : HttpProbe.get(address, "/ready", TIMEOUT_MS);
+        if (response.matches("(?s)HTTP/1\\.[01] 200 .*")) {
+            return Optional.empty();
         }
+        final String reason =
+                response.isEmpty()
+                        ? "it does not respond"
+                        : response.replaceFirst("(?s).*?\r\n\r\n", "").strip();
         return Optional.of(
                 "%s is not ready: %s (see %s)"
                         .formatted(unit(), reason, ServiceManager.logOf(this)));
