@@ -1,2 +1,2 @@
-/** Reads and writes JSON that comes from users. */
+/** Reads JSON that comes from users, and writes JSON. */
 package io.berth.json;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.berth.aws.Arn;
 import io.berth.front.http.Request;
+import io.berth.json.JsonText;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -20,6 +21,7 @@ import java.util.Map;
 
 /** Writes the event for one HTTP request, with what both payload formats have in common. */
 abstract class EventWriter {
+    private static final int USUAL_LENGTH = 1_536;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("dd/MMM/uuuu:HH:mm:ss Z", Locale.US)
                     .withZone(ZoneOffset.UTC);
@@ -31,7 +33,7 @@ abstract class EventWriter {
     final Request request;
     final EventContext context;
     final long nowMs = System.currentTimeMillis();
-    final JsonText json = new JsonText();
+    final JsonText json = new JsonText(USUAL_LENGTH);
 
     /** A header with its name as first sent. */
     record Header(String name, List<String> values) {}

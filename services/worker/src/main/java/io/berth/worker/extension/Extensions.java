@@ -2,8 +2,8 @@ package io.berth.worker.extension;
 
 import io.berth.isolation.Guest;
 import io.berth.isolation.GuestEnd;
+import io.berth.json.JsonText;
 import io.berth.worker.extension.Extension.State;
-import io.berth.worker.logs.JsonObject;
 import io.berth.worker.logs.LogLevel;
 import io.berth.worker.logs.PlatformEvent;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ public final class Extensions {
             host.publish(
                     PlatformEvent.of(
                             "extension",
-                            new JsonObject()
+                            new JsonText()
                                     .put("name", extension.name)
                                     .put("state", "Ready")
                                     .put("events", extension.events),
@@ -126,7 +126,7 @@ public final class Extensions {
      * @param onDone runs later, when all of them have asked for their next event.
      * @return false if there is no such extension, so that {@code onDone} will not run.
      */
-    public boolean invoke(final JsonObject details, final Runnable onDone) {
+    public boolean invoke(final JsonText details, final Runnable onDone) {
         final List<Extension> receivers =
                 all.stream().filter(one -> one.events.contains(Extension.INVOKE)).toList();
         final AtomicInteger open = new AtomicInteger(receivers.size());
@@ -303,7 +303,7 @@ public final class Extensions {
             host.publish(
                     PlatformEvent.of(
                             isLogsApi ? "logsSubscription" : "telemetrySubscription",
-                            new JsonObject()
+                            new JsonText()
                                     .put("name", extension.name)
                                     .put("state", "Subscribed")
                                     .put("types", subscription.types()),

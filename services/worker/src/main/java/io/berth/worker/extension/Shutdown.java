@@ -1,7 +1,7 @@
 package io.berth.worker.extension;
 
 import io.berth.isolation.Guest;
-import io.berth.worker.logs.JsonObject;
+import io.berth.json.JsonText;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +121,7 @@ public final class Shutdown {
     private void notifyExtensions() {
         step = Step.EXTENSIONS;
         final String event =
-                new JsonObject()
+                new JsonText()
                         .put("eventType", Extension.SHUTDOWN)
                         .put("deadlineMs", deadlineMs)
                         .put("shutdownReason", reason.name().toLowerCase(Locale.ROOT))

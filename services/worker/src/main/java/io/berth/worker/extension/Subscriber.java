@@ -3,7 +3,7 @@ package io.berth.worker.extension;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.isolation.Guest;
-import io.berth.worker.logs.JsonObject;
+import io.berth.json.JsonText;
 import io.berth.worker.logs.LogLevel;
 import io.berth.worker.logs.PlatformEvent;
 import io.netty.channel.EventLoop;
@@ -149,7 +149,7 @@ final class Subscriber {
         final PlatformEvent report =
                 PlatformEvent.of(
                         "logsDropped",
-                        new JsonObject()
+                        new JsonText()
                                 .put(
                                         "reason",
                                         "The sandbox produced telemetry faster than it could be delivered.")

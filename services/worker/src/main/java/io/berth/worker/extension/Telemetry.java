@@ -3,7 +3,7 @@ package io.berth.worker.extension;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.isolation.Guest;
-import io.berth.worker.logs.JsonObject;
+import io.berth.json.JsonText;
 import io.berth.worker.logs.PlatformEvent;
 import io.netty.channel.EventLoop;
 import java.time.Instant;
@@ -131,7 +131,7 @@ public final class Telemetry {
                 new Entry(
                         Instant.now(),
                         type,
-                        JsonObject.quoted(text),
+                        JsonText.quoted(text),
                         isObject ? text.strip() : null));
     }
 

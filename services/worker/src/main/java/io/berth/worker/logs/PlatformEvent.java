@@ -1,6 +1,7 @@
 package io.berth.worker.logs;
 
 import io.berth.config.ProcessLog;
+import io.berth.json.JsonText;
 import java.time.Instant;
 
 /**
@@ -12,14 +13,13 @@ import java.time.Instant;
  */
 public record PlatformEvent(Instant time, String type, String record, LogLevel level) {
     /** Creates an event that happens now. The name is the type without {@code platform.}. */
-    public static PlatformEvent of(
-            final String name, final JsonObject record, final LogLevel level) {
+    public static PlatformEvent of(final String name, final JsonText record, final LogLevel level) {
         return new PlatformEvent(Instant.now(), "platform." + name, record.toString(), level);
     }
 
     /** Returns the JSON of any event, including a line of output. */
     public static String json(final Instant time, final String type, final String record) {
-        return new JsonObject()
+        return new JsonText()
                 .put("time", ProcessLog.time(time))
                 .put("type", type)
                 .putJson("record", record)

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.berth.isolation.GuestEnd;
+import io.berth.json.JsonText;
 import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import io.berth.wire.StartProblemText;
-import io.berth.worker.logs.JsonObject;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Locale;
@@ -63,7 +63,7 @@ record FunctionError(String type, String message, byte[] body) {
 
     static String quoted(final String text) {
         final String cut = text.length() <= MOST_CHARS ? text : text.substring(0, MOST_CHARS) + "…";
-        return JsonObject.quoted(cut);
+        return JsonText.quoted(cut);
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.berth.worker.process;
 
 import io.berth.isolation.Guest;
+import io.berth.json.JsonText;
 import io.berth.worker.extension.Telemetry;
-import io.berth.worker.logs.JsonObject;
 import io.berth.worker.logs.LogLevel;
 import io.berth.worker.logs.PlatformEvent;
 import io.berth.worker.sandbox.Run;
@@ -85,7 +85,7 @@ final class PlatformLog {
     // ---- initialisation; an error is null for a success
 
     private PlatformEvent initStart() {
-        final JsonObject record =
+        final JsonText record =
                 initRecord()
                         .put("functionName", spec.bareName())
                         .put("functionVersion", spec.qualifier())
@@ -94,8 +94,8 @@ final class PlatformLog {
         return new PlatformEvent(launched, "platform.initStart", record.toString(), LogLevel.INFO);
     }
 
-    private JsonObject initRecord() {
-        return new JsonObject()
+    private JsonText initRecord() {
+        return new JsonText()
                 .put("initializationType", function.initializationType())
                 .put("phase", "init");
     }
@@ -122,9 +122,7 @@ final class PlatformLog {
                     PlatformEvent.of(
                             "initReport",
                             withStatus(initRecord(), error)
-                                    .put(
-                                            "metrics",
-                                            new JsonObject().putMillis("durationMs", initNs)),
+                                    .put("metrics", new JsonText().putMillis("durationMs", initNs)),
                             level(error, isOnDemand ? LogLevel.DEBUG : LogLevel.INFO)));
         }
     }
@@ -145,8 +143,8 @@ final class PlatformLog {
         run.initNs = initNs;
         initNs = 0;
         if (isWanted()) {
-            final JsonObject metrics =
-                    new JsonObject()
+            final JsonText metrics =
+                    new JsonText()
                             .putMillis("durationMs", run.run.elapsedNs())
                             .put("producedBytes", run.resultBytes);
             publish(
@@ -176,7 +174,7 @@ final class PlatformLog {
             send(
                     PlatformEvent.of(
                             "end",
-                            new JsonObject().put("requestId", run.run.requestId()),
+                            new JsonText().put("requestId", run.run.requestId()),
                             LogLevel.TRACE));
             send(report(run, failure));
         }
@@ -184,8 +182,8 @@ final class PlatformLog {
 
     private PlatformEvent report(final ProcessRun run, final FunctionError failure) {
         final long tookNs = run.run.elapsedNs();
-        final JsonObject metrics =
-                new JsonObject()
+        final JsonText metrics =
+                new JsonText()
                         .putMillis("durationMs", tookNs)
                         .put("billedDurationMs", tookNs / 1_000_000 + 1)
                         .put("memorySizeMB", spec.memoryMb())
@@ -199,13 +197,13 @@ final class PlatformLog {
                 level(failure, LogLevel.INFO));
     }
 
-    private JsonObject record(final ProcessRun run) {
-        return new JsonObject()
+    private JsonText record(final ProcessRun run) {
+        return new JsonText()
                 .put("requestId", run.run.requestId())
                 .put("tracing", run.tracing(spec));
     }
 
-    private static JsonObject withStatus(final JsonObject record, final FunctionError failure) {
+    private static JsonText withStatus(final JsonText record, final FunctionError failure) {
         if (failure == null) {
             return record.put("status", "success");
         }

@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import io.berth.worker.logs.JsonObject;
+import io.berth.json.JsonText;
 import io.berth.worker.sandbox.Run;
 import io.berth.worker.sandbox.SandboxSpec;
 
@@ -60,7 +60,7 @@ final class ProcessRun {
         return traceId;
     }
 
-    JsonObject tracing(final SandboxSpec spec) {
-        return new JsonObject().put("type", "X-Amzn-Trace-Id").put("value", traceId(spec));
+    JsonText tracing(final SandboxSpec spec) {
+        return new JsonText().put("type", "X-Amzn-Trace-Id").put("value", traceId(spec));
     }
 }

@@ -3,8 +3,8 @@ package io.berth.worker.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.aws.Arn;
+import io.berth.json.JsonText;
 import io.berth.worker.extension.ApiError;
-import io.berth.worker.logs.JsonObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
@@ -96,16 +96,14 @@ final class RuntimeRoutes {
                                 request.header("Lambda-Extension-Name"),
                                 new String(request.body, UTF_8));
         final String features = request.header("Lambda-Extension-Accept-Feature");
-        final JsonObject function =
-                new JsonObject()
+        final JsonText function =
+                new JsonText()
                         .put("functionName", session.spec().bareName())
                         .put("functionVersion", session.spec().qualifier())
-                        .put("handler", session.function().handler())
-                        .put(
-                                "accountId",
-                                features != null && features.contains("accountId")
-                                        ? Arn.ACCOUNT
-                                        : null);
+                        .put("handler", session.function().handler());
+        if (features != null && features.contains("accountId")) {
+            function.put("accountId", Arn.ACCOUNT);
+        }
         return RuntimeAnswers.toExtension("Lambda-Extension-Identifier", id, function.toString());
     }
 

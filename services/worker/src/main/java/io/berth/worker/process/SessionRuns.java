@@ -1,8 +1,8 @@
 package io.berth.worker.process;
 
 import io.berth.isolation.Guest;
+import io.berth.json.JsonText;
 import io.berth.worker.extension.Extensions;
-import io.berth.worker.logs.JsonObject;
 import io.berth.worker.process.ProcessRun.State;
 import io.berth.worker.protocol.PayloadLoan;
 import io.berth.worker.sandbox.NoticeQueue;
@@ -191,7 +191,7 @@ final class SessionRuns {
 
     private boolean tellExtensions(final ProcessRun run) {
         return extensions.invoke(
-                new JsonObject()
+                new JsonText()
                         .put("deadlineMs", RuntimeAnswers.deadlineMs(run.run))
                         .put("requestId", run.run.requestId())
                         .put("invokedFunctionArn", session.function().arns().of(spec, run.run))

@@ -1,9 +1,8 @@
-package io.berth.front.url;
+package io.berth.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.berth.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,18 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class JsonTextTest {
+    @Test
+    void shouldWriteNestedObjectsDurationsAndNull() {
+        assertEquals(
+                "{\"metrics\":{\"durationMs\":1.234},\"empty\":{},\"none\":null,\"text\":\"a\\n\"}",
+                new JsonText()
+                        .put("metrics", new JsonText().putMillis("durationMs", 1_234_567))
+                        .put("empty", new JsonText())
+                        .put("none", (String) null)
+                        .putJson("text", JsonText.quoted("a\n"))
+                        .toString());
+    }
+
     @Test
     void shouldWriteWhatJacksonReadsBackForAnyText() throws IOException {
         final Random random = new Random(34);

@@ -1,24 +1,40 @@
-package io.berth.front.url;
+package io.berth.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.Collection;
 import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Writes one JSON object. An event has dozens of short fields, for which Jackson's generator takes
- * more time than all the rest of routing.
+ * Writes one JSON object. For short fields, such as those of an HTTP event, this is much faster
+ * than Jackson's generator, and it loads no object mapper.
  */
-final class JsonText {
-    private static final int USUAL_LENGTH = 1_536;
+public final class JsonText {
+    private static final int SMALL_LENGTH = 64;
 
-    private final StringBuilder text = new StringBuilder(USUAL_LENGTH).append('{');
+    private final StringBuilder text;
 
     /** Whether the object or array that is open has no member yet. */
     private boolean isEmpty = true;
+
+    public JsonText() {
+        this(SMALL_LENGTH);
+    }
+
+    /** Reserves space for this many characters. */
+    public JsonText(final int usualLength) {
+        text = new StringBuilder(usualLength).append('{');
+    }
+
+    /** Returns the text as a JSON string. */
+    public static String quoted(final String value) {
+        final StringBuilder json = new StringBuilder(value.length() + 2);
+        quote(value, json);
+        return json.toString();
+    }
 
     /** Begins a member of an object. Names are escaped too, since callers choose some of them. */
     private StringBuilder name(final String name) {
@@ -31,10 +47,10 @@ final class JsonText {
             text.append(',');
         }
         isEmpty = false;
-        quote(value);
+        quote(value, text);
     }
 
-    private void quote(final String value) {
+    private static void quote(final String value, final StringBuilder text) {
         text.append('"');
         if (needsEscapes(value)) {
             JsonStringEncoder.getInstance().quoteAsString(value, text);
@@ -55,29 +71,41 @@ final class JsonText {
     }
 
     /** Writes a string, or null. */
-    void put(final String name, final String value) {
+    public JsonText put(final String name, final String value) {
         if (value == null) {
-            putJson(name, "null");
-        } else {
-            name(name);
-            quote(value);
+            return putJson(name, "null");
         }
+        quote(value, name(name));
+        return this;
     }
 
-    void put(final String name, final long value) {
+    public JsonText put(final String name, final long value) {
         name(name).append(value);
+        return this;
     }
 
-    void put(final String name, final List<String> values) {
+    /** Writes a duration as milliseconds with up to three decimals. */
+    public JsonText putMillis(final String name, final long ns) {
+        name(name).append(ns / 1_000 / 1e3);
+        return this;
+    }
+
+    public JsonText put(final String name, final JsonText object) {
+        name(name).append(object.text).append('}');
+        return this;
+    }
+
+    public JsonText put(final String name, final Collection<String> values) {
         name(name).append('[');
         isEmpty = true;
         values.forEach(this::item);
         text.append(']');
         isEmpty = false;
+        return this;
     }
 
     /** Writes an object of strings, after applying {@code convert} to each value. */
-    <T> void put(
+    public <T> void put(
             final String name, final Map<String, T> values, final Function<T, String> convert) {
         open(name);
         for (final Map.Entry<String, T> entry : values.entrySet()) {
@@ -87,28 +115,35 @@ final class JsonText {
     }
 
     /** Writes a value that is JSON already. */
-    void putJson(final String name, final String json) {
+    public JsonText putJson(final String name, final String json) {
         name(name).append(json);
+        return this;
     }
 
     /** Begins a nested object. */
-    void open(final String name) {
+    public void open(final String name) {
         name(name).append('{');
         isEmpty = true;
     }
 
-    void close() {
+    public void close() {
         text.append('}');
         isEmpty = false;
     }
 
+    /** Returns the object so far. No nested object may be open. */
+    @Override
+    public String toString() {
+        return text + "}";
+    }
+
     /** Ends the outermost object. */
-    byte[] finish() {
+    public byte[] finish() {
         return text.append('}').toString().getBytes(UTF_8);
     }
 
     /** Ends it with a string that is escaped already. That may be large, so it is copied once. */
-    byte[] finishWith(final String name, final byte[] escaped) {
+    public byte[] finishWith(final String name, final byte[] escaped) {
         final byte[] head = name(name).append('"').toString().getBytes(UTF_8);
         return ByteBuffer.allocate(head.length + escaped.length + 2)
                 .put(head)
