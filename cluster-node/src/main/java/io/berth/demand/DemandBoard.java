@@ -287,7 +287,7 @@ public final class DemandBoard implements DemandView {
     private RejectReason obstacle(final int function, final boolean lacksCpu) {
         final RejectReason reason =
                 functions.get(function, FunctionTable.QUEUED) > 0
-                        ? core.waitReason.atAGlance(function)
+                        ? core.waitReason.causeForObservers(function)
                         : core.limits.blocking(function);
         return switch (reason) {
             case NONE, SANDBOX_EXPECTED, NO_START_SLOT ->

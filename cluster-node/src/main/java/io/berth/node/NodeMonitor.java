@@ -34,7 +34,7 @@ final class NodeMonitor implements Monitored {
             berth-keys-missing berth_node_keys_missing_total Placements for whose worker there was no key
             berth-outbox-waiting berth_node_outbox_waiting Responses queued for slow clients and workers
             berth-outbox-dropped berth_node_outbox_dropped_total Responses dropped for slow clients and workers
-            berth-proven-back berth_node_state_went_back Times that a client or worker showed that state was lost
+            berth-proven-back berth_node_state_went_back State regressions that clients or workers have reported
             berth-cell-held berth_node_cell_held 1 while the cluster waits for raise-epoch
             berth-cell-epoch berth_node_cell_epoch Current cluster epoch
             berth-feature-level berth_node_feature_level Current feature level

@@ -81,7 +81,7 @@ public final class WaitLedger {
         if (account.cause != NO_CAUSE) {
             account.closedNs[account.cause] += state.nowNs() - account.sinceNs;
         }
-        final RejectReason cause = waits ? reasons.atAGlance(function) : RejectReason.NONE;
+        final RejectReason cause = waits ? reasons.causeForObservers(function) : RejectReason.NONE;
         account.sinceNs = state.nowNs();
         account.cause = CAUSES.indexOf(cause);
         if (account.cause != NO_CAUSE) {

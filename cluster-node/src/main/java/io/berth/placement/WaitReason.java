@@ -12,7 +12,7 @@ public final class WaitReason {
     private final PlacementCore core;
     private final PlacementState state;
     private final FunctionTable functions;
-    private final CapacityIndex.Filter takesSought = this::takesSought;
+    private final CapacityIndex.Filter canStartSought = this::canStartSought;
     private int sought;
 
     WaitReason(final PlacementCore core) {
@@ -35,7 +35,7 @@ public final class WaitReason {
     }
 
     /** Like {@link #cause}, but for observers: reads scheduler state and uses no step budget. */
-    public RejectReason atAGlance(final int function) {
+    public RejectReason causeForObservers(final int function) {
         final RejectReason limit = core.limits.blocking(function);
         if (limit != RejectReason.NONE) {
             return limit;
@@ -86,12 +86,12 @@ public final class WaitReason {
                         functions.get(function, FunctionTable.MEMORY_MB),
                         state.soughtLabels(function),
                         ~state.cell.get(ClusterTable.EVACUATED_ZONES),
-                        takesSought);
+                        canStartSought);
         index.takeVisited(); // The next decision would otherwise pay for this search.
         return found >= 0 && !state.sandboxes.isFull();
     }
 
-    private boolean takesSought(final int candidate) {
+    private boolean canStartSought(final int candidate) {
         final int worker = state.candidates.get(candidate);
         return !core.startFailures.isSuspectFor(sought, worker)
                 && core.shared.mayStartOn(worker, sought);

@@ -306,9 +306,10 @@ public final class KeyFile {
                 }
             } catch (final IllegalArgumentException ex) {
                 throw new IllegalArgumentException(
-                        "key must be 64 hex digits: has another character");
+                        "key must be 64 hex digits, but it contains another character");
             }
-            throw new IllegalArgumentException("key must be 64 hex digits: has " + word.length());
+            throw new IllegalArgumentException(
+                    "key must be 64 hex digits, but its length is " + word.length());
         }
 
         /** Shows the worker name and key id, but never the key. */

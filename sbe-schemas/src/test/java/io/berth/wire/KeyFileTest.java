@@ -69,7 +69,7 @@ class KeyFileTest {
     }
 
     @Test
-    void shouldKeepItsKeysWhereTheChangedFileIsNone() throws IOException {
+    void shouldKeepItsKeysWhenTheChangedFileIsInvalid() throws IOException {
         final Path file = file("w 1 " + KEY);
         final KeyFile keys = KeyFile.load(file);
         Files.writeString(file, "nonsense");
@@ -95,9 +95,10 @@ class KeyFileTest {
         assertRefused("w one " + KEY, "line 1: key id must be a number");
         assertRefused("w 0 " + KEY, "line 1: key id must be from 1 to 4294967295: is 0");
         assertRefused("w 4294967296 " + KEY, "key id must be from 1");
-        assertRefused("w 1 " + KEY.substring(1), "key must be 64 hex digits: has 63");
+        assertRefused("w 1 " + KEY.substring(1), "key must be 64 hex digits, but its length is 63");
         assertRefused(
-                "w 1 x" + KEY.substring(1), "key must be 64 hex digits: has another character");
+                "w 1 x" + KEY.substring(1),
+                "key must be 64 hex digits, but it contains another character");
         assertRefused("w 1 " + KEY + "\nw 1 " + KEY, "line 2: key id 1 twice");
         assertRefused("w".repeat(65) + " 1 " + KEY, "worker name must have 1 to 64 bytes: has 65");
         assertFalse(KeyFile.Entry.random("w", 1).toString().contains("key="));

@@ -14,7 +14,7 @@ final class MemberPace {
 
     private final boolean isSole;
     private final long intervalNs;
-    private final long lookNs;
+    private final long pollNs;
     private final long lateNs;
     private final long newcomerNs;
     private boolean isHeard;
@@ -27,8 +27,8 @@ final class MemberPace {
     MemberPace(final long heartbeatIntervalNs, final boolean isSole) {
         this.isSole = isSole;
         intervalNs = heartbeatIntervalNs;
-        lookNs = heartbeatIntervalNs / 2;
-        lateNs = heartbeatIntervalNs + lookNs;
+        pollNs = heartbeatIntervalNs / 2;
+        lateNs = heartbeatIntervalNs + pollNs;
         newcomerNs = 10 * heartbeatIntervalNs;
     }
 
@@ -53,9 +53,9 @@ final class MemberPace {
             return 2 * intervalNs;
         }
         if (!isHeard || isJoined) {
-            return lookNs;
+            return pollNs;
         }
-        return leads ? heartbeatWaitNs : Math.max(lookNs, heardNs + lateNs - nowNs);
+        return leads ? heartbeatWaitNs : Math.max(pollNs, heardNs + lateNs - nowNs);
     }
 
     /** Returns the time until the next heartbeat. A new commit position counts as a heartbeat. */

@@ -265,7 +265,7 @@ public final class CallJournal {
 
     private void noteWait(final CallNote note, final int invocation) {
         note.state = InvocationState.QUEUED;
-        note.cause = core.waitReason.atAGlance(functionOf(invocation));
+        note.cause = core.waitReason.causeForObservers(functionOf(invocation));
         note.limitCurrent = core.waitReason.current(invocation, note.cause);
         note.limitAllowed = core.waitReason.allowed(invocation, note.cause);
     }

@@ -45,7 +45,7 @@ public final class SliceBuilder {
         streams.add(stream);
     }
 
-    /** Adds a worker's response. Beyond the place where that was cut, all lines are dropped. */
+    /** Adds a worker's response. If it is truncated, all lines beyond its end are dropped. */
     public void add(final LogSlice part) {
         if (part.cut()) {
             narrow(

@@ -1,6 +1,5 @@
 package io.berth.ops.join;
 
-
 import io.berth.config.ProcessProperties;
 import io.berth.metrics.HttpAddress;
 import io.berth.ops.install.HostSettings;

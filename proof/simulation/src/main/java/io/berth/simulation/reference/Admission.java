@@ -164,7 +164,7 @@ final class Admission {
     private boolean mayBeEnded(final Invocation booking) {
         return booking.isChosen
                 && (!booking.box.worker.isConnected()
-                        || cell.says("revokeToken", "token", booking.token));
+                        || cell.hasOutput("revokeToken", "token", booking.token));
     }
 
     /** A request that may book cannot recall a booking of its own client and function. */

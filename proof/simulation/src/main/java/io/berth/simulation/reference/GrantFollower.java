@@ -31,7 +31,8 @@ final class GrantFollower {
     /** Returns whether a client without a session got a slot, so no message shows the order. */
     boolean hasSilentGrant() {
         return cell.after.held().keySet().stream()
-                .anyMatch(token -> token > newestToken && !cell.says("placed", "token", token));
+                .anyMatch(
+                        token -> token > newestToken && !cell.hasOutput("placed", "token", token));
     }
 
     /** Applies grants up to {@code token}; {@code isArrival} if that grant was never queued. */

@@ -68,7 +68,7 @@ final class MoveFollower {
             return;
         }
         ranOn(function, booking.box.worker);
-        final boolean isRevoked = cell.says("revokeToken", "token", booking.token);
+        final boolean isRevoked = cell.hasOutput("revokeToken", "token", booking.token);
         if (booking.isChosen || !load.isClear) {
             isUnsure |= isRevoked;
             booking.isChosen |= isRevoked;
@@ -81,7 +81,8 @@ final class MoveFollower {
     }
 
     private void checkEnd(final Invocation booking) {
-        final int moreStarts = cell.says("startSandbox", "functionId", booking.function.id) ? 1 : 0;
+        final int moreStarts =
+                cell.hasOutput("startSandbox", "functionId", booking.function.id) ? 1 : 0;
         final boolean hasBetter =
                 cell.warm(booking.function).stream().anyMatch(box -> isBetter(box, booking));
         if (surplus < LoadRules.MAX_SURPLUS && gate.isSurplus(booking, moreStarts)) {

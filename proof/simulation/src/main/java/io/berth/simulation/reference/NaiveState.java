@@ -93,7 +93,7 @@ abstract class NaiveState {
     List<Call> said;
 
     /** Returns whether the entry has an output with the given name and parameter value. */
-    boolean says(final String name, final String parameter, final long number) {
+    boolean hasOutput(final String name, final String parameter, final long number) {
         return said.stream()
                 .anyMatch(one -> one.name().equals(name) && one.number(parameter) == number);
     }

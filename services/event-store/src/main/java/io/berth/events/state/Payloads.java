@@ -25,7 +25,10 @@ final class Payloads {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
-    /** Records nest along a chain. Leaving out a larger request keeps them within Lambda's 6 MB. */
+    /**
+     * In a chain of destinations, each record contains the previous one as its request. A larger
+     * request is omitted, so that the record stays within Lambda's 6 MB.
+     */
     private static final int MAX_REQUEST = 4 << 20;
 
     /** Terraform's {@code jsonencode} and Go's JSON encoder escape the angle brackets. */

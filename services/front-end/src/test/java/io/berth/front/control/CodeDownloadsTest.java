@@ -50,7 +50,7 @@ class CodeDownloadsTest implements CodeSource {
     }
 
     @Test
-    void shouldHoldFewFilesAndGetEachPlaceBackOnce() throws IOException {
+    void shouldLimitOpenDownloadsAndReleaseEachPermitOnce() throws IOException {
         assertThrows(IOException.class, () -> downloads.open("shop", ""));
         assertRoomFor(CodeDownloads.MOST);
         assertArrayEquals(ZIP, opened.get(0).next().join());
