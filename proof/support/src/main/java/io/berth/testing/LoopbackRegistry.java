@@ -36,11 +36,12 @@ public final class LoopbackRegistry implements AutoCloseable {
                 Files.createTempDirectory(Files.createDirectories(parent), "registry")
                         .toAbsolutePath();
         Files.createDirectory(ca().getParent());
-        HostPrograms.run(directory, "htpasswd -cbB -C 4 users", USER, PASSWORD);
-        HostPrograms.run(
-                directory,
-                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=registry -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out",
-                ca());
+        Program.of("htpasswd -cbB -C 4 users", USER, PASSWORD).in(directory).ok();
+        Program.of(
+                        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=registry -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out",
+                        ca())
+                .in(directory)
+                .ok();
         Files.writeString(
                 directory.resolve("settings.yml"),
                 SETTINGS + (hasTls ? "  tls: {certificate: certs/ca.crt, key: key.pem}\n" : ""));
@@ -68,7 +69,7 @@ public final class LoopbackRegistry implements AutoCloseable {
     }
 
     public static boolean isInstalled() {
-        return HostPrograms.areInstalled("docker-registry", "htpasswd", "openssl", "skopeo");
+        return Program.isInstalled("docker-registry", "htpasswd", "openssl", "skopeo");
     }
 
     public static LoopbackRegistry start(final Path directory) throws IOException {
@@ -111,14 +112,15 @@ public final class LoopbackRegistry implements AutoCloseable {
     public String push(final Path layout, final String name, final String... options)
             throws IOException {
         final String uri = host() + "/" + name;
-        HostPrograms.run(
-                directory,
-                "skopeo --insecure-policy copy --authfile config.json --dest-cert-dir certs --dest-tls-verify="
-                        + hasTls
-                        + " "
-                        + String.join(" ", options),
-                "oci:" + layout.toAbsolutePath(),
-                "docker://" + uri);
+        Program.of(
+                        "skopeo --insecure-policy copy --authfile config.json --dest-cert-dir certs --dest-tls-verify="
+                                + hasTls
+                                + " "
+                                + String.join(" ", options),
+                        "oci:" + layout.toAbsolutePath(),
+                        "docker://" + uri)
+                .in(directory)
+                .ok();
         return uri;
     }
 

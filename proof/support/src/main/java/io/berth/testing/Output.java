@@ -27,6 +27,12 @@ public record Output(String command, int code, String out, String err, String te
         return this;
     }
 
+    /** Asserts the exit code, and that standard error is exactly this line. */
+    public Output failsWith(final int expected, final String line) {
+        assertEquals(line, exits(expected).err.strip(), command);
+        return this;
+    }
+
     /** Asserts the exit code, and that standard error is one line with each of these parts. */
     public Output failsInOneLine(final int expected, final String... parts) {
         assertEquals(1, exits(expected).err.lines().count(), this::toString);

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 
 /** Runs a program of this host, with a timeout. */
 public final class Program {
+    /** The class path of the test. */
+    public static final String CLASS_PATH =
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+
     private final ProcessBuilder builder;
     private Duration timeout = Duration.ofMinutes(5);
     private String input = "";
@@ -46,8 +50,7 @@ public final class Program {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty(
-                        "surefire.test.class.path", System.getProperty("java.class.path")),
+                CLASS_PATH,
                 arguments);
     }
 
@@ -77,6 +80,12 @@ public final class Program {
     /** Changes the environment, which starts as a copy of the test's. */
     public Program environment(final Consumer<Map<String, String>> change) {
         change.accept(builder.environment());
+        return this;
+    }
+
+    /** Merges standard error into standard output, in the order in which they are written. */
+    public Program mergingStreams() {
+        builder.redirectErrorStream(true);
         return this;
     }
 
@@ -114,6 +123,11 @@ public final class Program {
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
+    }
+
+    /** Returns the builder, for a test that needs the program's pipes. The caller must stop it. */
+    public ProcessBuilder builder() {
+        return builder;
     }
 
     /** Starts the program, which appends both streams to a log. The caller must stop it. */
@@ -171,7 +185,8 @@ public final class Program {
                 .findFirst();
     }
 
-    static List<String> line(final String words, final Object... arguments) {
+    /** Returns the command line that {@link #of} describes. */
+    public static List<String> line(final String words, final Object... arguments) {
         return Stream.concat(
                         Stream.of(words.split(" ")).filter(word -> !word.isEmpty()),
                         expand(arguments))

@@ -20,7 +20,7 @@ public final class TestImages {
     private TestImages() {}
 
     public static boolean isInstalled() {
-        return HostPrograms.areInstalled(PYTHON, "umoci", "tar", "ldd");
+        return Program.isInstalled(PYTHON, "umoci", "tar", "ldd");
     }
 
     /**
@@ -30,19 +30,20 @@ public final class TestImages {
         final Path work =
                 Files.createTempDirectory(Files.createDirectories(directory), "image")
                         .toAbsolutePath();
-        HostPrograms.run(work, "umoci init --layout layout");
-        HostPrograms.run(work, "umoci new --image layout");
+        Program.of("umoci init --layout layout").in(work).ok();
+        Program.of("umoci new --image layout").in(work).ok();
         Files.writeString(
                 work.resolve("files"),
-                HostPrograms.run(work, PYTHON + " -I -S -c", resource("image_files.py")));
+                Program.of(PYTHON + " -I -S -c", resource("image_files.py")).in(work).ok());
         final Path layout = work.resolve("layout");
         addTar(layout, "--dereference", "-C", "/", "-T", work.resolve("files"));
         addLayer(layout, "", Map.of(CLIENT, resource("image_client.py"), "var/task/.keep", ""));
-        HostPrograms.run(
-                work,
-                "umoci config --image layout --config.workingdir /var/task --config.env LAMBDA_TASK_ROOT=/var/task --config.env PATH=/usr/bin:/bin",
-                "--config.entrypoint=" + PYTHON,
-                "--config.entrypoint=/" + CLIENT);
+        Program.of(
+                        "umoci config --image layout --config.workingdir /var/task --config.env LAMBDA_TASK_ROOT=/var/task --config.env PATH=/usr/bin:/bin",
+                        "--config.entrypoint=" + PYTHON,
+                        "--config.entrypoint=/" + CLIENT)
+                .in(work)
+                .ok();
         return layout;
     }
 
@@ -52,7 +53,7 @@ public final class TestImages {
             throws IOException {
         final Path layout = pythonBase(directory);
         addLayer(layout, "var/task", files);
-        HostPrograms.run(layout, "umoci config --image . --config.cmd", handler);
+        Program.of("umoci config --image . --config.cmd", handler).in(layout).ok();
         return layout;
     }
 
@@ -70,8 +71,10 @@ public final class TestImages {
     }
 
     private static void addTar(final Path layout, final Object... arguments) throws IOException {
-        HostPrograms.run(layout, "tar -cf ../layer.tar --sort=name --owner=0 --group=0", arguments);
-        HostPrograms.run(layout, "umoci raw add-layer --image . ../layer.tar");
+        Program.of("tar -cf ../layer.tar --sort=name --owner=0 --group=0", arguments)
+                .in(layout)
+                .ok();
+        Program.of("umoci raw add-layer --image . ../layer.tar").in(layout).ok();
     }
 
     private static String resource(final String name) throws IOException {

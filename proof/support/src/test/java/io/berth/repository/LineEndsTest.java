@@ -1,13 +1,12 @@
 package io.berth.repository;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,25 +19,17 @@ class LineEndsTest {
     @TempDir private Path checkout;
 
     @Test
-    void shouldKeepLineFeedsInScriptsWhereGitConvertsLineEnds()
-            throws IOException, InterruptedException {
+    void shouldKeepLineFeedsInScriptsWhereGitConvertsLineEnds() throws IOException {
         if (!Files.exists(ROOT.resolve(".git"))) {
             return; // An unpacked archive: git writes nothing here.
         }
-        final List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                "git",
-                                "-c",
-                                "core.autocrlf=true",
-                                "checkout-index",
-                                "--prefix=" + checkout + "/",
-                                "--"));
-        command.addAll(SCRIPTS);
-        final Process git =
-                new ProcessBuilder(command).directory(ROOT.toFile()).inheritIO().start();
-
-        assertEquals(0, git.waitFor(), "git checkout-index");
+        Program.of(
+                        "git -c core.autocrlf=true checkout-index",
+                        "--prefix=" + checkout + "/",
+                        "--",
+                        SCRIPTS)
+                .in(ROOT)
+                .ok();
         for (final String script : SCRIPTS) {
             final String text = Files.readString(checkout.resolve(script), StandardCharsets.UTF_8);
             assertFalse(text.contains("\r"), script);

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,15 +108,7 @@ class RepositoryTidyTest {
         if (!Files.exists(ROOT.resolve(".git"))) {
             return walk();
         }
-        final Process git =
-                new ProcessBuilder("git", "ls-files", "-z")
-                        .directory(ROOT.toFile())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
-        final String names =
-                new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, git.waitFor(), "git ls-files");
-        return Arrays.asList(names.split("\0"));
+        return Arrays.asList(Program.of("git ls-files -z").in(ROOT).ok().split("\0"));
     }
 
     private static List<String> walk() throws IOException {
