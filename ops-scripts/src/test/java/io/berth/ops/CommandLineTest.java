@@ -1,15 +1,15 @@
 package io.berth.ops;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Output;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +27,6 @@ class CommandLineTest {
             new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     @TempDir private Path directory;
-    private String out;
-    private String err;
 
     @ParameterizedTest
     @ValueSource(
@@ -38,7 +36,7 @@ class CommandLineTest {
                 "keys make DIR/key --json=-"
             })
     void shouldPrintOnlyJson(final String line) throws IOException {
-        assertEquals(0, run(line), err);
+        final String out = run(line).ok();
 
         assertTrue(JSON.readTree(out).get("made").asBoolean());
         assertFalse(Files.exists(Path.of("-")));
@@ -46,7 +44,7 @@ class CommandLineTest {
 
     @Test
     void shouldTakeAJsonFileBeforeAPositionalArgument() throws IOException {
-        assertEquals(0, run("keys make --json DIR/report DIR/key"), err);
+        final String out = run("keys make --json DIR/report DIR/key").ok();
 
         final String key =
                 JSON.readTree(directory.resolve("report").toFile()).get("publicKey").asText();
@@ -68,23 +66,21 @@ class CommandLineTest {
                 "cluster stat | unknown command 'stat'; did you mean 'berth cluster st"
             })
     void shouldUnderstandOrExplainACommandLine(final String line, final String message) {
-        assertEquals(2, run(line));
-        assertTrue(err.contains(message), err);
+        assertHas(run(line).exits(2).err(), message);
     }
 
     @Test
     void shouldNameAnUnknownCommandEvenWithHelp() {
-        assertEquals(0, run("functions deploy --help"));
+        String err = run("functions deploy --help").exits(0).err();
         assertTrue(err.startsWith("berth: unknown command 'deploy'; to deploy code"), err);
-        assertEquals(0, run("cluster stat -h"));
+        err = run("cluster stat -h").exits(0).err();
         assertTrue(err.startsWith("berth: unknown command 'stat'"), err);
-        assertEquals(0, run("cluster status --help"));
-        assertEquals("", err);
+        assertEquals("", run("cluster status --help").exits(0).err());
     }
 
     @Test
     void shouldShowEveryCommandInAGroup() {
-        assertEquals(0, run("--help"));
+        final String out = run("--help").ok();
 
         for (final String name :
                 BerthCommand.commandLine(System.out, System.err).getSubcommands().keySet()) {
@@ -94,7 +90,7 @@ class CommandLineTest {
 
     @Test
     void shouldListOptionsByImportanceAndThenExamples() {
-        assertEquals(0, run("tenants set --help"));
+        final String out = run("tenants set --help").ok();
 
         final List<Integer> places =
                 List.of(
@@ -127,20 +123,10 @@ class CommandLineTest {
 
     @Test
     void shouldCompleteTheOptionsOfNestedCommands() {
-        assertEquals(0, run("completion"));
-        assertTrue(out.contains("--worker-memory"));
+        assertHas(run("completion").ok(), "--worker-memory");
     }
 
-    private int run(final String line) {
-        final ByteArrayOutputStream results = new ByteArrayOutputStream();
-        final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        final int code =
-                BerthCommand.execute(
-                        new PrintStream(results, true, StandardCharsets.UTF_8),
-                        new PrintStream(errors, true, StandardCharsets.UTF_8),
-                        line.replace("DIR", directory.toString()).split(" "));
-        out = results.toString(StandardCharsets.UTF_8);
-        err = errors.toString(StandardCharsets.UTF_8);
-        return code;
+    private Output run(final String line) {
+        return BERTH.run(line.replace("DIR", directory.toString()));
     }
 }

@@ -37,14 +37,13 @@ import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cli.ConnectOptions;
+import io.berth.testing.Http;
+import io.berth.testing.Program;
 import io.berth.wire.AccessList;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +55,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
@@ -87,8 +85,7 @@ final class MemoryCluster implements AutoCloseable {
     private final HttpServer node = HttpServers.bind(new InetSocketAddress("127.0.0.1", 0));
     private final String ingress = "0=127.0.0.1:" + node.getAddress().getPort();
     private final io.berth.front.http.HttpServer frontEnd;
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private final int port;
 
     /** An exit code or HTTP status, with the output. */
@@ -213,9 +210,7 @@ final class MemoryCluster implements AutoCloseable {
 
     /** Runs a command, whose first words are separated by spaces. */
     Result berth(final String words, final Object... more) {
-        final String[] args =
-                Stream.concat(Stream.of(words.split(" ")), Stream.of(more).map(Object::toString))
-                        .toArray(String[]::new);
+        final String[] args = Program.line(words, more).toArray(String[]::new);
         final ConnectOptions connection =
                 new ConnectOptions(Map.of("BERTH_INGRESS", ingress), Path.of("absent")) {
                     @Override
@@ -249,20 +244,10 @@ final class MemoryCluster implements AutoCloseable {
      * Sends a request whose JSON has single quotes. A relative path begins with a function's name.
      */
     Result api(final String method, final String path, final String json) {
-        final URI uri =
-                URI.create(
-                        "http://127.0.0.1:"
-                                + port
-                                + (path.startsWith("/") ? "" : FUNCTIONS)
-                                + path);
-        final HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .method(
-                                method,
-                                HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
-                        .build();
+        final String url =
+                "http://127.0.0.1:" + port + (path.startsWith("/") ? "" : FUNCTIONS) + path;
         final HttpResponse<String> response =
-                http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+                Http.request(method, url, json.replace('\'', '"')).send();
         assertFalse(response.body().contains("internal error"), response::body);
         return new Result(response.statusCode(), response.body(), "");
     }

@@ -1,23 +1,21 @@
 package io.berth.ops.apps;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.deploy.Release;
 import io.berth.deploy.ReleaseFile;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.cli.Output;
 import io.berth.ops.code.BuildOptions;
 import io.berth.templates.Application;
 import io.berth.templates.Inputs;
 import io.berth.templates.project.Templates;
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Program;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +31,7 @@ import picocli.CommandLine;
 
 /** What {@code berth deploy} does before it needs a cluster. */
 class DeployCommandTest {
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private String said;
 
     @TempDir private Path dir;
 
@@ -53,17 +51,11 @@ class DeployCommandTest {
     }
 
     private int deploy(final String option) {
-        final PrintStream to = new PrintStream(said, true, UTF_8);
         final Path cluster = dir.resolve("cluster");
-        final int code =
-                BerthCommand.execute(
-                        to, to, "deploy", dir.toString(), "--name=app", "--dir=" + cluster, option);
+        final var output = BERTH.run("deploy --name=app", dir, "--dir=" + cluster, option);
+        said = output.text();
         assertFalse(Files.exists(cluster), "no cluster is started");
-        return code;
-    }
-
-    private void assertSaid(final String part) {
-        assertTrue(said.toString(UTF_8).contains(part), said::toString);
+        return output.code();
     }
 
     @Test
@@ -72,12 +64,16 @@ class DeployCommandTest {
                 "python3.12",
                 "Environment: {Variables: {TABLE: !Ref Table}}, Events: {A: {Type: Api, Properties: {Method: get, Path: '/{id}'}}}");
         assertEquals(0, deploy("--dry-run"));
-        assertSaid("create  function app-Main");
-        assertSaid("GET /{id}  app-Main  public");
-        assertSaid("template.yaml:3: Table (AWS::DynamoDB::Table)");
-        assertSaid("The plan is not complete");
+        assertHas(
+                said,
+                "create  function app-Main",
+                "GET /{id}  app-Main  public",
+                "template.yaml:3: Table (AWS::DynamoDB::Table)",
+                "The plan is not complete");
         assertEquals(2, deploy("--tenant=default"));
-        assertSaid("berth: nothing was changed: values are missing; give --parameter Table=VALUE");
+        assertHas(
+                said,
+                "berth: nothing was changed: values are missing; give --parameter Table=VALUE");
     }
 
     @ParameterizedTest
@@ -93,11 +89,12 @@ class DeployCommandTest {
         Files.createDirectories(dir.resolve(file).getParent());
         Files.createFile(dir.resolve(file));
         assertEquals(2, deploy("--no-build"));
-        assertSaid(
+        assertHas(
+                said,
                 "berth: nothing was changed: "
                         + dir.resolve("template.yaml")
-                        + ":7: function app-Main: ");
-        assertSaid(remedy);
+                        + ":7: function app-Main: ",
+                remedy);
     }
 
     @Test
@@ -108,20 +105,19 @@ class DeployCommandTest {
         Files.createFile(Files.createDirectory(dir.resolve("src")).resolve("app.py"));
         Files.writeString(dir.resolve("template.yaml"), image, StandardOpenOption.APPEND);
         assertEquals(0, deploy("--dry-run"));
-        assertSaid("big.tar: no such file");
-        assertSaid("it can be deployed, but without what is left out");
+        assertHas(
+                said, "big.tar: no such file", "it can be deployed, but without what is left out");
         Files.writeString(
                 dir.resolve("template.yaml"), "Resources:\n" + image.replace("!ImportValue", ""));
         assertEquals(2, deploy("--no-build"));
-        assertSaid("function app-Big: cannot use the image");
+        assertHas(said, "function app-Big: cannot use the image");
     }
 
     @Test
     void shouldShowCodeThatIsNotReadyWhileValuesAreMissing() throws IOException {
         write("python3.12", "Environment: {Variables: {TABLE: !Ref Table}}");
         assertEquals(2, deploy("--tenant=default"));
-        assertSaid("Missing values");
-        assertSaid("src does not exist");
+        assertHas(said, "Missing values", "src does not exist");
     }
 
     @Test
@@ -130,10 +126,12 @@ class DeployCommandTest {
                 "python3.12",
                 "ReservedConcurrentExecutions: 1, AutoPublishAlias: live, ProvisionedConcurrencyConfig: {ProvisionedConcurrentExecutions: 2}");
         assertEquals(0, deploy("--dry-run"));
-        assertSaid("src does not exist");
-        assertSaid("its provisioned concurrency of 2 exceeds its reserved concurrency of 1");
-        assertSaid("Not checked\n  whether the changed functions can start\n  the cluster's names");
-        assertSaid("cannot be deployed as it is");
+        assertHas(
+                said,
+                "src does not exist",
+                "its provisioned concurrency of 2 exceeds its reserved concurrency of 1",
+                "Not checked\n  whether the changed functions can start\n  the cluster's names",
+                "cannot be deployed as it is");
     }
 
     @Test
@@ -141,7 +139,7 @@ class DeployCommandTest {
         Files.writeString(
                 dir.resolve("template.yaml"), "Resources: {B: {Type: 'AWS::S3::Bucket'}}");
         assertEquals(0, deploy("--dry-run"));
-        assertSaid("The plan cannot be deployed: the template defines nothing");
+        assertHas(said, "The plan cannot be deployed: the template defines nothing");
     }
 
     @Test
@@ -151,26 +149,25 @@ class DeployCommandTest {
         Files.writeString(template, Files.readString(template).replaceFirst("  Table:\n.*\n", ""));
         Files.createFile(Files.createDirectory(dir.resolve("src")).resolve("other.py"));
         assertEquals(0, deploy("--dry-run"));
-        assertSaid("but its code may not work: see the warnings.\nwarning: ");
+        assertHas(said, "but its code may not work: see the warnings.\nwarning: ");
 
         Files.createFile(dir.resolve("src/app.py"));
         assertEquals(0, deploy("--dry-run"));
-        assertSaid("The plan is complete.");
+        assertHas(said, "The plan is complete.");
     }
 
     @Test
     void shouldWarnThatAStageDoesNotSeparateCopiesOfASamTemplate() throws IOException {
         write("python3.12", "");
         deploy("--stage=prod");
-        assertSaid("give each stage its own --name, such as --name app-prod");
+        assertHas(said, "give each stage its own --name, such as --name app-prod");
 
-        said.reset();
         Files.delete(dir.resolve("template.yaml"));
         Files.writeString(
                 dir.resolve("serverless.yml"),
                 "service: s\nprovider: {name: aws}\nfunctions: {f: {handler: a.h}}\npackage: {artifact: none.zip}");
         assertEquals(2, deploy("--stage=prod"));
-        assertFalse(said.toString(UTF_8).contains("--stage"), said::toString);
+        assertLacks(said, "--stage");
     }
 
     @Test
@@ -204,7 +201,7 @@ class DeployCommandTest {
     void shouldRunTheProjectsCodeOnlyToDeployItAndStopAtAFailure(
             final String option, final int exitCode, final String text, final boolean runs)
             throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/bin/make")), "make is not installed");
+        Program.require("make");
         write("provided.al2023", "");
         final Path trace = dir.resolve("trace");
         Files.writeString(
@@ -213,7 +210,7 @@ class DeployCommandTest {
 
         assertEquals(exitCode, deploy(option));
 
-        assertSaid(text);
+        assertHas(said, text);
         assertEquals(runs, Files.exists(trace));
     }
 
@@ -229,8 +226,7 @@ class DeployCommandTest {
 
         assertEquals(0, deploy("--dry-run"));
 
-        assertSaid("250 MB when unpacked");
-        assertSaid("cannot be deployed as it is");
+        assertHas(said, "250 MB when unpacked", "cannot be deployed as it is");
     }
 
     private Application read() {
@@ -275,10 +271,7 @@ class DeployCommandTest {
 
         deploy("--dry-run");
 
-        assertSaid(second + " to app-Main");
-        assertEquals(
-                isRefused,
-                said.toString(UTF_8).contains("it is declared twice with different filters"),
-                said::toString);
+        assertHas(said, second + " to app-Main");
+        assertEquals(isRefused, said.contains("it is declared twice with different filters"), said);
     }
 }

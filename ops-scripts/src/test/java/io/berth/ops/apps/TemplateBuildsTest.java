@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.build.BuildProgress;
 import io.berth.build.Builder;
@@ -15,6 +14,7 @@ import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.Inputs;
 import io.berth.templates.project.Templates;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,13 +74,9 @@ class TemplateBuildsTest implements BuildProgress {
     }
 
     private void offerEsbuild() throws IOException {
-        final Optional<Path> found =
-                Stream.of(("../node_modules/.bin:" + System.getenv("PATH")).split(":"))
-                        .map(directory -> Path.of(directory, "esbuild"))
-                        .filter(Files::isExecutable)
-                        .findFirst();
-        assumeTrue(found.isPresent(), "esbuild is not installed");
-        Files.createSymbolicLink(programs.resolve("esbuild"), found.get().toRealPath());
+        final Path local = Path.of("../node_modules/.bin/esbuild");
+        final Path found = Files.isExecutable(local) ? local : Path.of(Program.require("esbuild"));
+        Files.createSymbolicLink(programs.resolve("esbuild"), found.toRealPath());
     }
 
     private void write(final String name, final String text) throws IOException {

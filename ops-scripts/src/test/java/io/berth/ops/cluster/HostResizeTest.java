@@ -1,5 +1,7 @@
 package io.berth.ops.cluster;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,12 +21,9 @@ import io.berth.errors.UserError;
 import io.berth.node.member.Membership;
 import io.berth.node.repair.LogEnd;
 import io.berth.node.repair.NodeRepair;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.local.NodeFiles;
 import io.berth.storage.Sha256;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,17 +96,11 @@ class HostResizeTest {
 
     private void setUpMember(final int node, final int listed) throws IOException {
         host(node, listed);
-        final PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-        assertEquals(
-                0,
-                BerthCommand.execute(
-                        nowhere,
-                        nowhere,
-                        "events",
-                        "init",
-                        "--update",
-                        "--node=" + dir.resolve("settings-" + node),
-                        "--data=" + data(MEMBER + node)));
+        BERTH.ok(
+                "events init --update --node",
+                dir.resolve("settings-" + node),
+                "--data",
+                data(MEMBER + node));
     }
 
     @Test
@@ -274,7 +267,6 @@ class HostResizeTest {
     }
 
     private static void assertRefused(final String words, final Executable step) {
-        final String message = assertThrows(UserError.class, step).getMessage();
-        assertTrue(message.contains(words), message);
+        assertHas(assertThrows(UserError.class, step).getMessage(), words);
     }
 }

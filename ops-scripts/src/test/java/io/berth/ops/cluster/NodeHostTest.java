@@ -1,5 +1,7 @@
 package io.berth.ops.cluster;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,11 +13,8 @@ import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeLocks;
 import io.berth.node.member.SkipProperty;
 import io.berth.node.storage.EpochFiles;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.local.NodeFiles;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -73,8 +72,7 @@ class NodeHostTest {
     }
 
     private static void assertRefused(final String words, final Runnable step) {
-        final String message = assertThrows(UserError.class, step::run).getMessage();
-        assertTrue(message.contains(words), message);
+        assertHas(assertThrows(UserError.class, step::run).getMessage(), words);
     }
 
     @Test
@@ -221,11 +219,7 @@ class NodeHostTest {
     }
 
     private Path addMember(final int node) {
-        final PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-        assertEquals(
-                0,
-                BerthCommand.execute(
-                        nowhere, nowhere, "events", "init", "--node=" + settings(node)));
+        BERTH.ok("events init --node", settings(node));
         return data(node).resolve("events");
     }
 

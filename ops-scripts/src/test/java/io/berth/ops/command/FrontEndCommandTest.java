@@ -1,15 +1,13 @@
 package io.berth.ops.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -30,14 +28,7 @@ class FrontEndCommandTest {
     }
 
     private String frontEnd(final int exitCode, final String words) {
-        return berth(exitCode, "front-end " + words + " --config " + file());
-    }
-
-    private static String berth(final int exitCode, final String line) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(said, true, UTF_8);
-        assertEquals(exitCode, BerthCommand.execute(out, out, line.split(" ")), said::toString);
-        return said.toString(UTF_8);
+        return BERTH.run("front-end " + words, "--config", file()).exits(exitCode).text();
     }
 
     @Test
@@ -51,7 +42,7 @@ class FrontEndCommandTest {
         frontEnd(0, init);
         final AccessKey key = FrontEndSettings.load(file(), line -> {}).accessKeys().all().get(0);
         assertEquals("shop", key.tenant());
-        assertTrue(environment.contains("AWS_SECRET_ACCESS_KEY=" + key.secret()), environment);
+        assertHas(environment, "AWS_SECRET_ACCESS_KEY=" + key.secret());
         assertTrue(
                 frontEnd(0, "link shop").startsWith("http://127.0.0.1:9123/#ticket=" + key.id()));
     }
@@ -69,38 +60,33 @@ class FrontEndCommandTest {
     void shouldSayWhatIsWrongWithItsSettings(final String line, final String complaint)
             throws IOException {
         Files.writeString(file(), "berth.cluster.ingress=127.0.0.1:20110\n" + line);
-        final String said = frontEnd(2, "link");
-        assertTrue(said.contains(complaint), said);
+        assertHas(frontEnd(2, "link"), complaint);
     }
 
     @Test
     void shouldRefuseAPortThatIsTakenAndLeaveNoClusterBehind() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            final String said =
-                    berth(
-                            2,
-                            "cluster start --http " + taken.getLocalPort() + " --dir " + directory);
-            assertTrue(said.contains("is in use"), said);
+            BERTH.run("cluster start --http", taken.getLocalPort(), "--dir", directory)
+                    .exits(2)
+                    .has("is in use");
             assertEquals(List.of(), List.of(directory.toFile().list()));
         }
     }
 
     @Test
     void shouldRefuseTracingOptionsBeforeItMakesACluster() {
-        assertTrue(
-                berth(2, "cluster start --trace-endpoint on --dir " + directory)
-                        .contains("such as http://127.0.0.1:4318"));
-        assertTrue(
-                berth(2, "cluster start --trace-sample 5 --dir " + directory)
-                        .contains("0% to 100%"));
+        BERTH.run("cluster start --trace-endpoint on --dir", directory)
+                .exits(2)
+                .has("such as http://127.0.0.1:4318");
+        BERTH.run("cluster start --trace-sample 5 --dir", directory).exits(2).has("0% to 100%");
         assertEquals(List.of(), List.of(directory.toFile().list()));
     }
 
     @Test
     void shouldRefuseAnInvalidIssuerBeforeItMakesACluster() {
-        assertTrue(
-                berth(2, "cluster start --jwt-issuer login.example --dir " + directory)
-                        .contains("URLs such as https://login.example.com"));
+        BERTH.run("cluster start --jwt-issuer login.example --dir", directory)
+                .exits(2)
+                .has("URLs such as https://login.example.com");
         assertEquals(List.of(), List.of(directory.toFile().list()));
     }
 

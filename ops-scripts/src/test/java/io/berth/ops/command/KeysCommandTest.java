@@ -1,17 +1,14 @@
 package io.berth.ops.command;
 
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.BerthCommand;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -21,20 +18,7 @@ class KeysCommandTest {
     @TempDir private Path directory;
 
     private String keys(final int code, final String... workers) {
-
-        final String[] args = new String[workers.length + 3];
-        args[0] = "keys";
-        args[1] = "--dir";
-        args[2] = directory.toString();
-        System.arraycopy(workers, 0, args, 3, workers.length);
-        return berth(code, args);
-    }
-
-    private static String berth(final int code, final String... args) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
-        assertEquals(code, BerthCommand.execute(stream, stream, args), said::toString);
-        return said.toString(StandardCharsets.UTF_8);
+        return BERTH.run("keys --dir", directory, workers).exits(code).text();
     }
 
     @Test
@@ -70,8 +54,8 @@ class KeysCommandTest {
     @Test
     void shouldMakeAPairOnceAndPrintItsPublicKey() {
         final Path file = directory.resolve("pair");
-        final String made = berth(0, "keys", "make", file.toString());
-        final String again = berth(0, "keys", "make", file.toString());
+        final String made = BERTH.run("keys make", file).exits(0).text();
+        final String again = BERTH.run("keys make", file).exits(0).text();
         final String key = Identity.load(file).publicKey().toString();
         assertTrue(made.strip().endsWith(key) && again.strip().endsWith(key), made + again);
     }

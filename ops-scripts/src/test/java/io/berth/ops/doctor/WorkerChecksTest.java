@@ -1,13 +1,11 @@
 package io.berth.ops.doctor;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Output;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +30,7 @@ class WorkerChecksTest {
                         "ok      images          not offered: they need busybox-static",
                         "worker: ",
                         "exit 1")) {
-            assertTrue(said.contains("\n" + line), said);
+            assertHas(said, "\n" + line);
         }
     }
 
@@ -40,7 +38,7 @@ class WorkerChecksTest {
     void shouldRefuseWhatTheWorkerWouldRefuse() throws IOException {
         final String said = doctor("berth.worker.isolation=docker");
 
-        assertTrue(said.contains("expected auto or bubblewrap or runc or plain"), said);
+        assertHas(said, "expected auto or bubblewrap or runc or plain");
         assertEquals(2, said.lines().count(), said);
     }
 
@@ -49,11 +47,7 @@ class WorkerChecksTest {
         final String output =
                 doctor("berth.worker.isolation=microvm\nberth.worker.microvm.guest=" + directory);
 
-        assertTrue(
-                output.contains("\nfail    isolation")
-                        && output.contains("micro-vms.md")
-                        && output.contains("\nexit 1"),
-                output);
+        assertHas(output, "\nfail    isolation", "micro-vms.md", "\nexit 1");
     }
 
     private String doctor(final String settings) throws IOException {
@@ -65,19 +59,9 @@ class WorkerChecksTest {
                                 + keys
                                 + "\r\n"
                                 + settings);
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(said, true, UTF_8);
-        out.println(
-                "exit "
-                        + BerthCommand.execute(
-                                out,
-                                out,
-                                "doctor",
-                                "--config",
-                                file.toString(),
-                                "--json",
-                                directory + "/report.json"));
-        return said.toString(UTF_8);
+        final Output output =
+                BERTH.run("doctor --config", file, "--json", directory + "/report.json");
+        return output.text() + "exit " + output.code() + "\n";
     }
 
     @Test
@@ -87,7 +71,6 @@ class WorkerChecksTest {
                         "berth.worker.isolation=plain\nberth.worker.sandbox.dir="
                                 + directory.resolve("keys/sandboxes"));
 
-        assertTrue(
-                output.contains("\nfail    sandbox files") && output.contains("\nexit 1"), output);
+        assertHas(output, "\nfail    sandbox files", "\nexit 1");
     }
 }

@@ -1,12 +1,8 @@
 package io.berth.ops.events;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,12 +33,6 @@ class EventOptionsTest {
                 "cluster resize --nodes 3 --event-members 0 | is 1 to 3"
             })
     void shouldRejectInOneLineBeforeConnecting(final String line, final String cause) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(said, true, UTF_8);
-
-        assertEquals(2, BerthCommand.execute(out, out, (line + " --dir " + directory).split(" ")));
-
-        final String text = said.toString(UTF_8);
-        assertTrue(text.contains(cause) && text.lines().count() == 1, text);
+        assertEquals("", BERTH.run(line, "--dir", directory).failsInOneLine(2, cause).out());
     }
 }

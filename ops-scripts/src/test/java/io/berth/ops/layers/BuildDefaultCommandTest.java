@@ -1,20 +1,18 @@
 package io.berth.ops.layers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.FileTrees;
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Output;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +44,7 @@ class BuildDefaultCommandTest {
 
         final String built = berth(build);
         assertTrue(built.endsWith("python: " + root.resolve("python") + "\nexit 0"), built);
-        assertTrue(built.contains("warning: boto3 1.26.27 ignores AWS_ENDPOINT_URL"), built);
+        assertHas(built, "warning: boto3 1.26.27 ignores AWS_ENDPOINT_URL");
         assertTrue(Files.isDirectory(root.resolve("python/python/boto3/__pycache__")));
         assertTrue(Files.exists(root.resolve("python/python/requests.py")));
 
@@ -72,18 +70,11 @@ class BuildDefaultCommandTest {
     @Test
     void shouldRefuseARuntimeForWhichLambdaIncludesNoSdk() {
         final String said = berth("java21", "--into", directory.toString());
-        assertTrue(said.contains("RUNTIME must be python, node or ruby, not 'java21'"), said);
+        assertHas(said, "RUNTIME must be python, node or ruby, not 'java21'");
     }
 
     private static String berth(final String... arguments) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(said, true, UTF_8);
-        final int code =
-                BerthCommand.execute(
-                        out,
-                        out,
-                        Stream.concat(Stream.of("layers", "build-default"), Stream.of(arguments))
-                                .toArray(String[]::new));
-        return said.toString(UTF_8) + "exit " + code;
+        final Output output = BERTH.run("layers build-default", List.of(arguments));
+        return output.text() + "exit " + output.code();
     }
 }

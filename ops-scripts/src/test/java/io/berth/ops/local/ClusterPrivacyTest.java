@@ -1,10 +1,9 @@
 package io.berth.ops.local;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,18 +60,14 @@ class ClusterPrivacyTest {
                 PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)));
     }
 
-    private String offeredByGit() throws IOException {
-        final ProcessBuilder builder =
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "git init -q && git ls-files --others --exclude-per-directory=.gitignore")
-                        .directory(project.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
-        final Process git = builder.start();
-        final String files = new String(git.getInputStream().readAllBytes(), UTF_8);
-        assumeTrue(git.onExit().join().exitValue() != 127, "git is not installed");
-        assertEquals(0, git.exitValue());
-        return files;
+    private String offeredByGit() {
+        Program.require("git");
+        return Program.of(
+                        "sh -c",
+                        "git init -q && git ls-files --others --exclude-per-directory=.gitignore")
+                .in(project)
+                .environment(
+                        variables -> variables.keySet().removeIf(name -> name.startsWith("GIT_")))
+                .ok();
     }
 }

@@ -1,14 +1,8 @@
 package io.berth.ops.routes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.berth.testing.Berth.BERTH;
 
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,15 +47,6 @@ class RoutesCommandTest {
                 "--tenant shop | no local cluster"
             })
     void shouldExplainAMistakeBeforeItConnects(final String line, final String expected) {
-        final ByteArrayOutputStream text = new ByteArrayOutputStream();
-        final PrintStream stream = new PrintStream(text, true, UTF_8);
-        final String[] args =
-                Stream.concat(
-                                Stream.of(("routes " + line).split(" ")),
-                                Stream.of("--dir", directory.toString()))
-                        .toArray(String[]::new);
-
-        assertEquals(2, BerthCommand.execute(stream, stream, args), text::toString);
-        assertTrue(text.toString(UTF_8).contains(expected), text::toString);
+        BERTH.run("routes " + line, "--dir", directory).exits(2).has(expected);
     }
 }

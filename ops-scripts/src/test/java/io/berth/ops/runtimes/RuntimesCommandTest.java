@@ -1,6 +1,7 @@
 package io.berth.ops.runtimes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,17 +12,16 @@ import io.berth.code.FunctionRuntime;
 import io.berth.concurrent.Await;
 import io.berth.errors.UserError;
 import io.berth.ops.BerthCommand;
+import io.berth.testing.Output;
+import io.berth.testing.Program;
 import io.berth.worker.runtime.InstalledRuntimes;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,20 +64,9 @@ class RuntimesCommandTest {
         return FileTrees.list(root().resolve(".installations"));
     }
 
-    private String[] line(final Object... words) {
-        return Stream.of(
-                        Stream.of("runtimes"),
-                        Stream.of(words),
-                        Stream.of("--runtimes-dir", root()))
-                .flatMap(part -> part.map(Object::toString))
-                .toArray(String[]::new);
-    }
-
     private String berth(final Object... words) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(said, true, UTF_8);
-        final int code = BerthCommand.execute(out, out, line(words));
-        return said.toString(UTF_8) + "exit " + code;
+        final Output output = BERTH.run("runtimes", words, "--runtimes-dir", root());
+        return output.text() + "exit " + output.code();
     }
 
     private Path install() throws IOException {
@@ -130,7 +119,7 @@ class RuntimesCommandTest {
         final Process sandbox = new ProcessBuilder(former.resolve("bin/shell").toString()).start();
         try {
             final String said = berth("install", "python3.13", "--conda", conda(""));
-            assertTrue(said.contains("sandboxes still use " + former), said);
+            assertHas(said, "sandboxes still use " + former);
             assertTrue(Files.exists(former.resolve("bin/python3")));
             assertFalse(offered().containsValue(former));
         } finally {
@@ -145,25 +134,17 @@ class RuntimesCommandTest {
     void shouldStopTheInstallerAndOfferNothingWhenItIsInterrupted() throws Exception {
         final Path started = directory.resolve("started");
         final Path conda = conda("touch '%s'; exec sleep 600".formatted(started));
-        final List<String> java =
-                List.of(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        BerthCommand.class.getName());
         final Process command =
-                new ProcessBuilder(
-                                Stream.concat(
-                                                java.stream(),
-                                                Stream.of(
-                                                        line(
-                                                                "install",
-                                                                "python3.13",
-                                                                "--conda",
-                                                                conda)))
-                                        .toList())
-                        .start();
+                Program.java(
+                                BerthCommand.class.getName(),
+                                "runtimes",
+                                "install",
+                                "python3.13",
+                                "--conda",
+                                conda,
+                                "--runtimes-dir",
+                                root())
+                        .start(directory.resolve("install.log"));
         try {
             assertTrue(Await.until(LIMIT, () -> Files.exists(started)));
             assertEquals(Map.of(), offered());
@@ -177,8 +158,7 @@ class RuntimesCommandTest {
                                     installers.stream()
                                             .allMatch(one -> one.info().command().isEmpty())));
         } finally {
-            command.descendants().forEach(ProcessHandle::destroyForcibly);
-            command.destroyForcibly();
+            Program.kill(command);
         }
 
         assertEquals(Map.of(), offered());
@@ -190,7 +170,7 @@ class RuntimesCommandTest {
     void shouldRefuseWhatItCannotInstallBeforeItWritesAnything(final String name) {
         final String said = berth("install", name);
 
-        assertTrue(said.contains("such as python3.13, nodejs22.x or java21, not '" + name), said);
+        assertHas(said, "such as python3.13, nodejs22.x or java21, not '" + name);
         assertFalse(Files.exists(root()));
     }
 

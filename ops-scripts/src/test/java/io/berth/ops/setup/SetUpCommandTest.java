@@ -1,25 +1,22 @@
 package io.berth.ops.setup;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.node.member.NodeConfiguration;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.install.HostSettings;
 import io.berth.ops.install.MemberSettings;
 import io.berth.wire.Identity;
 import io.berth.worker.WorkerContext;
 import io.berth.worker.load.HostMemory;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,21 +32,10 @@ class SetUpCommandTest {
     }
 
     private String run(final int exitCode, final String line, final String... more) {
-        final List<String> words = new ArrayList<>(List.of(line.split(" ")));
-        words.addAll(List.of(more));
-        words.addAll(
-                List.of(
-                        "--config",
-                        file().toString(),
-                        "--data",
-                        directory.resolve("my data").toString()));
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        assertEquals(
-                exitCode,
-                BerthCommand.execute(out, out, words.toArray(String[]::new)),
-                said::toString);
-        return said.toString(StandardCharsets.UTF_8).replaceAll(" +", " ");
+        return BERTH.run(line, more, "--config", file(), "--data", directory.resolve("my data"))
+                .exits(exitCode)
+                .text()
+                .replaceAll(" +", " ");
     }
 
     @Test
@@ -61,11 +47,7 @@ class SetUpCommandTest {
                                 + Identity.generate().publicKey()
                                 + " --nodes",
                         " 0=192.0.2.1:20110, 192.0.2.2; 192.0.2.3,");
-        assertTrue(
-                said.contains("TCP 20110 operators")
-                        && said.contains("UDP 20111-20114, ")
-                        && said.contains("it'\\''s.properties'"),
-                said);
+        assertHas(said, "TCP 20110 operators", "UDP 20111-20114, ", "it'\\''s.properties'");
         Files.writeString(
                 file(),
                 "\uFEFF"
@@ -80,11 +62,8 @@ class SetUpCommandTest {
                         .contains("is of node 1, not 0"));
         run(0, moved, "--update");
         final String text = Files.readString(file());
-        assertTrue(
-                text.contains("# mine")
-                        && text.contains("|2,192.0.2.9:20110,")
-                        && !text.contains("192.0.2.3"),
-                text);
+        assertHas(text, "# mine", "|2,192.0.2.9:20110,");
+        assertLacks(text, "192.0.2.3");
         assertEquals(9, NodeConfiguration.load(file()).maxSessions());
         assertEquals(key, Files.readString(directory.resolve("my data/node.key")));
     }
@@ -94,13 +73,10 @@ class SetUpCommandTest {
         final String line = "worker join w1 --nodes 127.0.0.1 --zone 2";
         final String said = run(0, line);
         final Path key = directory.resolve("my data/worker.key");
-        assertTrue(
-                said.contains(
-                                "berth keys add w1 "
-                                        + Identity.load(key).publicKey()
-                                        + " --role worker")
-                        && said.contains("UDP 20210-20211 clients"),
-                said);
+        assertHas(
+                said,
+                "berth keys add w1 " + Identity.load(key).publicKey() + " --role worker",
+                "UDP 20210-20211 clients");
         assertEquals(said, run(0, line));
         assertEquals(
                 "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
@@ -178,10 +154,10 @@ class SetUpCommandTest {
     void shouldAdmitWorkersToTheEventStoreInBothDirections() {
         final String output = run(0, "node init --open --nodes 127.0.0.1");
 
-        assertTrue(output.contains("TCP 20150 nodes, workers, front ends"), output);
-        assertTrue(
-                output.contains("UDP " + SetUpCommand.ephemeralPorts() + " nodes, workers"),
-                output);
+        assertHas(
+                output,
+                "TCP 20150 nodes, workers, front ends",
+                "UDP " + SetUpCommand.ephemeralPorts() + " nodes, workers");
     }
 
     @Test

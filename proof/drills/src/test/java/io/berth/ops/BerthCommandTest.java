@@ -1,13 +1,13 @@
 package io.berth.ops;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Output;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,9 +24,6 @@ class BerthCommandTest {
     private static final CommandLine ROOT = BerthCommand.commandLine(System.out, System.err);
 
     @TempDir private Path directory;
-
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     static List<List<String>> everyCommand() {
         final List<List<String>> commands = new ArrayList<>();
@@ -53,14 +50,9 @@ class BerthCommandTest {
     @ParameterizedTest
     @MethodSource("everyCommand")
     void shouldHelpWithEveryCommandAndOption(final List<String> path) {
-        final List<String> args = new ArrayList<>(path);
-        args.add("--help");
-
-        assertEquals(0, run(args.toArray(String[]::new)));
-
-        final String help = out.toString(StandardCharsets.UTF_8);
-        assertTrue(help.startsWith("Usage: " + String.join(" ", prepend("berth", path))), help);
-        assertFalse(help.contains("${"), help);
+        final String help = BERTH.ok("", path, "--help");
+        assertTrue(help.startsWith(("Usage: berth " + String.join(" ", path)).strip()), help);
+        assertLacks(help, "${");
         CommandLine command = ROOT;
         for (final String name : path) {
             command = command.getSubcommands().get(name);
@@ -87,24 +79,11 @@ class BerthCommandTest {
         }
     }
 
-    private static List<String> prepend(final String first, final List<String> rest) {
-        final List<String> all = new ArrayList<>(List.of(first));
-        all.addAll(rest);
-        return all;
-    }
-
     @Test
     void shouldHelpWithACommandWithinAnother() {
-        assertEquals(0, run("help", "cluster", "start"));
-        final String help = out.toString(StandardCharsets.UTF_8);
-        out.reset();
-        run("cluster", "start", "--help");
-
-        assertEquals(out.toString(StandardCharsets.UTF_8), help);
-        assertEquals(2, run("help", "cluster", "begin"));
-        assertTrue(
-                err.toString(StandardCharsets.UTF_8)
-                        .startsWith("berth: no command 'begin' in berth cluster"));
+        assertEquals(BERTH.ok("cluster start --help"), BERTH.ok("help cluster start"));
+        final String err = BERTH.run("help cluster begin").exits(2).err();
+        assertTrue(err.startsWith("berth: no command 'begin' in berth cluster"), err);
     }
 
     @Test
@@ -123,23 +102,18 @@ class BerthCommandTest {
                 """
                         .formatted(directory));
 
-        run("doctor", "--config", file.toString());
-
-        final String said = out.toString(StandardCharsets.UTF_8);
-        assertTrue(
-                said.contains(
-                        file
-                                + ": warning: file, line 2: 'file.sync.levle' is not a known setting and has"
-                                + " no effect: did you mean berth.file.sync.level?"),
-                said);
-        assertTrue(said.contains("berth.file.sync.level=1,"), said);
+        final String said = BERTH.run("doctor --config", file).out();
+        assertHas(
+                said,
+                file
+                        + ": warning: file, line 2: 'file.sync.levle' is not a known setting and has"
+                        + " no effect: did you mean berth.file.sync.level?",
+                "berth.file.sync.level=1,");
     }
 
     @Test
     void shouldListItsCommands() {
-        assertEquals(0, run("--help"));
-
-        final String help = out.toString(StandardCharsets.UTF_8);
+        final String help = BERTH.ok("--help");
         for (final String command :
                 List.of("demo", "cluster", "functions", "workers", "invoke", "soak", "simulate")) {
             assertTrue(help.contains("\n  " + command), command + " in\n" + help);
@@ -148,8 +122,7 @@ class BerthCommandTest {
 
     @Test
     void shouldSayItsVersion() {
-        assertEquals(0, run("--version"));
-        assertTrue(out.toString(StandardCharsets.UTF_8).startsWith("berth "));
+        assertTrue(BERTH.ok("--version").startsWith("berth "));
     }
 
     @ParameterizedTest
@@ -182,171 +155,110 @@ class BerthCommandTest {
                 "functions create f --provisioned x"
             })
     void shouldAnswerAWrongCommandLineWithOneLineAndAHint(final String args) {
-        assertEquals(2, run(args.split(" ")));
-
-        final List<String> lines = err.toString(StandardCharsets.UTF_8).lines().toList();
+        final Output output = BERTH.run(args).exits(2);
+        final List<String> lines = output.err().lines().toList();
         assertEquals(2, lines.size(), lines.toString());
         assertTrue(lines.get(0).startsWith("berth: "), lines.get(0));
         assertTrue(lines.get(1).matches("Try 'berth.* --help'\\."), lines.get(1));
-        assertEquals("", out.toString(StandardCharsets.UTF_8));
+        assertEquals("", output.out());
     }
 
     @Test
     void shouldSayInOneLineThatADirectoryHoldsNoCluster() {
-        for (final String[] command :
-                new String[][] {
-                    {"cluster", "status"},
-                    {"cluster", "stop"},
-                    {"cluster", "snapshot"},
-                    {"functions", "list"},
-                    {"layers", "list"},
-                    {"layers", "describe", "l"},
-                    {"layers", "delete", "l:1"},
-                    {"workers", "list"},
-                    {"workers", "drain", "w"},
-                    {"workers", "undrain", "w"},
-                    {"zones", "evacuate", "1"},
-                    {"zones", "restore", "1"},
-                    {"tenants", "list"},
-                    {"tenants", "set", "t", "--weight", "2"},
-                    {"policy", "show"},
-                    {"policy", "set", "--best-of", "3"},
-                    {"invocations", "list"},
-                    {"invocations", "describe", "1"},
-                    {"invocations", "cancel", "1"},
-                    {"invoke", "f"},
-                    {"soak", "--rate", "1", "--duration", "1"}
-                }) {
-            err.reset();
-            final List<String> args = new ArrayList<>(List.of(command));
-            args.addAll(List.of("--dir", directory.toString()));
-
-            assertEquals(2, run(args.toArray(String[]::new)), args.toString());
-            assertEquals(
+        for (final String command :
+                List.of(
+                        "cluster status",
+                        "cluster stop",
+                        "cluster snapshot",
+                        "functions list",
+                        "layers list",
+                        "layers describe l",
+                        "layers delete l:1",
+                        "workers list",
+                        "workers drain w",
+                        "workers undrain w",
+                        "zones evacuate 1",
+                        "zones restore 1",
+                        "tenants list",
+                        "tenants set t --weight 2",
+                        "policy show",
+                        "policy set --best-of 3",
+                        "invocations list",
+                        "invocations describe 1",
+                        "invocations cancel 1",
+                        "invoke f",
+                        "soak --rate 1 --duration 1")) {
+            assertLine(
                     "berth: no local cluster in " + directory + " (no cluster.properties there)",
-                    err.toString(StandardCharsets.UTF_8).strip(),
-                    args.toString());
+                    command,
+                    "--dir",
+                    directory);
         }
     }
 
     @Test
     void shouldSayInOneLineWhatIsOutOfRange() {
-        assertLine(
-                "berth: nodes must be 1, 3, 5 or 7, not 4",
-                "cluster",
-                "start",
-                "--nodes",
-                "4",
-                "--dir",
-                "d");
-        assertLine("berth: --priority is 0, 1 or 2, not 3", "invoke", "f", "--priority", "3");
-        assertLine("berth: --rate is 1 to 1000000", "soak", "--rate", "0", "--duration", "1");
-        assertLine(
-                "berth: --memory must be at least 1", "functions", "create", "f", "--memory", "0");
+        assertLine("berth: nodes must be 1, 3, 5 or 7, not 4", "cluster start --nodes 4 --dir d");
+        assertLine("berth: --priority is 0, 1 or 2, not 3", "invoke f --priority 3");
+        assertLine("berth: --rate is 1 to 1000000", "soak --rate 0 --duration 1");
+        assertLine("berth: --memory must be at least 1", "functions create f --memory 0");
         assertLine(
                 "berth: --handler must have the form path/of.jar#class.Name",
-                "functions",
-                "create",
-                "f",
-                "--handler",
-                "x");
+                "functions create f --handler x");
         assertLine(
                 "berth: --ingress: ingress endpoint must be <host>:<port>, not 'x'",
-                "functions",
-                "list",
-                "--ingress",
-                "x");
-        assertLine("berth: the factor is below 1", "demo", "--factor", "0");
+                "functions list --ingress x");
+        assertLine("berth: the factor is below 1", "demo --factor 0");
         assertLine(
                 "berth: the slice ends at minute 1450, but the trace ends at minute 1440",
-                "demo",
-                "--from",
-                "1430");
+                "demo --from 1430");
         assertLine(
                 "berth: "
                         + directory
                         + ": found no file with invocations in the name and the extension .csv or .csv.gz; expected exactly one",
-                "demo",
-                "--trace",
-                directory.toString());
+                "demo --trace",
+                directory);
     }
 
     @Test
     void shouldSayInOneLineWhichLimitOrPolicyIsOutOfRange() {
-        assertLine("berth: --best-of is 1 to 64", "policy", "set", "--best-of", "65");
-        assertLine("berth: --high-load is 0 to 1000", "policy", "set", "--high-load", "1001");
+        assertLine("berth: --best-of is 1 to 64", "policy set --best-of 65");
+        assertLine("berth: --high-load is 0 to 1000", "policy set --high-load 1001");
         assertLine(
                 "berth: --keep-alive is one of fixed, histogram, greedy-dual, not 'lru'",
-                "policy",
-                "set",
-                "--keep-alive",
-                "lru");
-        assertLine(
-                "berth: --scale-up-period is 1ms to 1h",
-                "policy",
-                "set",
-                "--scale-up-period",
-                "2h");
-        assertLine("berth: nothing to set: give an option", "policy", "set");
-        assertLine("berth: --weight is 1 to 10000", "tenants", "set", "t", "--weight", "0");
+                "policy set --keep-alive lru");
+        assertLine("berth: --scale-up-period is 1ms to 1h", "policy set --scale-up-period 2h");
+        assertLine("berth: nothing to set: give an option", "policy set");
+        assertLine("berth: --weight is 1 to 10000", "tenants set t --weight 0");
         assertLine(
                 "berth: nothing to set: give --concurrency, --weight, --max-queued or a quota, or --isolation",
-                "tenants",
-                "set",
-                "t");
+                "tenants set t");
+        assertLine("berth: --isolation must be microvm or any", "tenants set t --isolation=vm");
+        assertLine("berth: ZONE is 0 to 63", "zones evacuate 64");
         assertLine(
-                "berth: --isolation must be microvm or any",
-                "tenants",
-                "set",
-                "t",
-                "--isolation=vm");
-        assertLine("berth: ZONE is 0 to 63", "zones", "evacuate", "64");
-        assertLine(
-                "berth: ID: 'x' is not an invocation id (a whole number)",
-                "invocations",
-                "cancel",
-                "x");
+                "berth: ID: 'x' is not an invocation id (a whole number)", "invocations cancel x");
         assertLine(
                 "berth: --label: at most 16 labels of 1 to 32 characters a-z 0-9 . _ = / -,"
                         + " separated by commas, together at most 400",
-                "functions",
-                "create",
-                "f",
-                "--label",
-                "GPU");
+                "functions create f --label GPU");
         assertLine(
                 "berth: labels for worker 5, but there are 1",
-                "cluster",
-                "start",
-                "--workers",
-                "1",
-                "--worker-label",
-                "5=gpu",
-                "--dir",
-                "d");
+                "cluster start --workers 1 --worker-label 5=gpu --dir d");
         assertLine(
                 "berth: --worker-label: 'gpu' is not of the form 0=label",
-                "cluster",
-                "start",
-                "--worker-label",
-                "gpu");
+                "cluster start --worker-label gpu");
     }
 
     @Test
     void shouldLeadLoadAndRecoveryAwayFromTheWrongCell() {
         final String load =
                 "berth: a command that generates load does not accept --cell: use --ingress";
-        assertLine(load, "soak", "--rate", "1", "--duration", "1", "--cell", "prod");
-        assertLine(load, "replay", directory.toString(), "--cell", "prod");
+        assertLine(load, "soak --rate 1 --duration 1 --cell prod");
+        assertLine(load, "replay", directory, "--cell", "prod");
         assertLine(
                 "berth: for the cluster 0=a:1 (--ingress) this must be done on each host: stop all nodes,"
                         + " then run the command on a node's host with --config /etc/berth/node.properties",
-                "cluster",
-                "restore",
-                "--from",
-                "b",
-                "--ingress",
-                "a:1");
+                "cluster restore --from b --ingress a:1");
     }
 
     @Test
@@ -357,36 +269,24 @@ class BerthCommandTest {
                 "berth: cannot write "
                         + file.resolve("x.json")
                         + ": its directory is missing or not writable",
-                "demo",
-                "--json",
-                file.resolve("x.json").toString());
+                "demo --json",
+                file.resolve("x.json"));
         assertLine(
                 "berth: cannot write " + directory + ": it is a directory",
-                "demo",
-                "--json",
-                directory.toString());
+                "demo --json",
+                directory);
     }
 
     @Test
     void shouldNameAPayloadFileThatCannotBeRead() {
         assertLine(
                 "berth: cannot read " + directory.resolve("none") + ": no such file or directory",
-                "invoke",
-                "f",
-                "--payload-file",
-                directory.resolve("none").toString());
+                "invoke f --payload-file",
+                directory.resolve("none"));
     }
 
-    private void assertLine(final String expected, final String... args) {
-        err.reset();
-        assertEquals(2, run(args));
-        assertEquals(expected, err.toString(StandardCharsets.UTF_8).strip());
-    }
-
-    private int run(final String... args) {
-        return BerthCommand.execute(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                args);
+    private static void assertLine(
+            final String expected, final String words, final Object... arguments) {
+        BERTH.run(words, arguments).failsWith(2, expected);
     }
 }

@@ -1,6 +1,7 @@
 package io.berth.proof.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,12 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.concurrent.Await;
-import io.berth.ops.BerthCommand;
 import io.berth.proof.balance.Host;
 import io.berth.proof.balance.Part;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,15 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchBalanceCommandTest {
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-
-    private int run(final String options) {
-        return BerthCommand.execute(
-                new PrintStream(out, true, UTF_8),
-                new PrintStream(err, true, UTF_8),
-                ("bench balance " + options).split(" "));
-    }
 
     @ParameterizedTest
     @CsvSource(
@@ -47,8 +36,7 @@ class BenchBalanceCommandTest {
                 "--turn=1500ms    | --turn must be whole seconds from 1s to 60s",
             })
     void shouldTellInOneLineWhatIsWrong(final String options, final String line) {
-        assertEquals(2, run(options));
-        assertEquals("berth: " + line, err.toString(UTF_8).strip());
+        BERTH.run("bench balance " + options).failsWith(2, "berth: " + line);
     }
 
     /** The other parts take minutes, and use the same testbed, rounds and report. */
@@ -62,10 +50,10 @@ class BenchBalanceCommandTest {
         final List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
         final Path json = directory.resolve("report.json");
 
-        assertEquals(
-                0,
-                run("--only=bursts,front-ends --rounds=1 --turn=1s --json=" + json),
-                () -> out.toString(UTF_8) + err.toString(UTF_8));
+        final String out =
+                BERTH.ok(
+                        "bench balance --only=bursts,front-ends --rounds=1 --turn=1s --json="
+                                + json);
 
         final Map<String, Integer> cases = new TreeMap<>();
         for (final JsonNode target : new ObjectMapper().readTree(json.toFile()).get("targets")) {
@@ -73,7 +61,7 @@ class BenchBalanceCommandTest {
             assertTrue(
                     target.get("met").isBoolean() && target.get("reference").asDouble() > 0,
                     target::toString);
-            assertTrue(out.toString(UTF_8).contains(target.get("name").asText()), target::toString);
+            assertHas(out, target.get("name").asText());
         }
         assertEquals(Map.of("bursts", 2, "front-ends", 3), cases);
         assertTrue(

@@ -1,16 +1,11 @@
 package io.berth.proof.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.ops.BerthCommand;
-import io.berth.testing.HostPrograms;
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Program;
+import io.berth.testing.Zip;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -20,14 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchColdCommandTest {
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-
-    private int run(final String first, final String second) {
-        return BerthCommand.execute(
-                new PrintStream(OutputStream.nullOutputStream()),
-                new PrintStream(err, true, UTF_8),
-                new String[] {"bench", "cold", first, second});
-    }
 
     @ParameterizedTest
     @CsvSource(
@@ -40,8 +27,7 @@ class BenchColdCommandTest {
             })
     void shouldTellInOneLineWhatIsWrong(
             final String option, final String value, final String line) {
-        assertEquals(2, run(option, value));
-        assertEquals("berth: " + line, err.toString(UTF_8).strip());
+        BERTH.run("bench cold", option, value).failsWith(2, "berth: " + line);
     }
 
     @Test
@@ -49,19 +35,19 @@ class BenchColdCommandTest {
     @Tag("release")
     void shouldCallNoSandboxThatWasStartedInAdvance(@TempDir final Path directory)
             throws IOException {
-        assumeTrue(HostPrograms.areInstalled("python3"), "python3 is missing");
-        Files.writeString(
-                directory.resolve("age.py"),
-                """
+        Program.require("python3");
+        final Zip zip =
+                Zip.of(
+                        "age.py",
+                        """
                 import time
                 loaded = time.monotonic()
                 def handler(event, context):
                     assert time.monotonic() - loaded < 0.3, "this call is not cold"
                 """);
-        HostPrograms.run(directory, "python3 -m zipfile -c age.zip age.py");
 
-        final String function = directory.resolve("age.zip") + ",python,age.handler";
-        assertEquals(0, run("--function=" + function, "--starts=15"), () -> err.toString(UTF_8));
+        final String function = zip.writeTo(directory.resolve("age.zip")) + ",python,age.handler";
+        BERTH.ok("bench cold --starts=15", "--function=" + function);
     }
 
     @Test
@@ -73,8 +59,8 @@ class BenchColdCommandTest {
                         "#!/bin/sh\necho starting\necho no Java\nexit 2\n");
         assertTrue(berth.toFile().setExecutable(true));
 
-        assertEquals(1, run("--only=java", "--baseline=" + berth));
-        final String said = err.toString(UTF_8).strip();
+        final String said =
+                BERTH.run("bench cold --only=java", "--baseline=" + berth).exits(1).err().strip();
         assertTrue(said.endsWith("the baseline did not start a cluster: no Java"), said);
     }
 }

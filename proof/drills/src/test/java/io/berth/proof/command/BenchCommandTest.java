@@ -1,19 +1,13 @@
 package io.berth.proof.command;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchCommandTest {
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @ParameterizedTest
     @CsvSource(
@@ -34,30 +28,14 @@ class BenchCommandTest {
                 "--json=/no/such/dir  | cannot write /no/such/dir: its directory is missing",
             })
     void shouldTellInOneLineWhatIsWrong(final String options, final String line) {
-        assertEquals(2, run(options.split(" ")));
-
-        assertTrue(err().startsWith("berth: " + line), this::err);
-        assertEquals(1, err().lines().count(), this::err);
+        final String err = BERTH.run("bench " + options).failsInOneLine(2).err();
+        assertTrue(err.startsWith("berth: " + line), err);
     }
 
     @Test
     void shouldKeepItsSubcommands() {
-        assertEquals(0, run("heart", "--help"));
-        assertEquals(0, run("snapshot", "--help"));
-        assertEquals(2, run("hart"));
-    }
-
-    private int run(final String... options) {
-        final String[] args = new String[options.length + 1];
-        args[0] = "bench";
-        System.arraycopy(options, 0, args, 1, options.length);
-        return BerthCommand.execute(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                args);
-    }
-
-    private String err() {
-        return err.toString(StandardCharsets.UTF_8);
+        BERTH.ok("bench heart --help");
+        BERTH.ok("bench snapshot --help");
+        BERTH.run("bench hart").exits(2);
     }
 }

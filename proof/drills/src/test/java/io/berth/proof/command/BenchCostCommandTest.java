@@ -1,18 +1,14 @@
 package io.berth.proof.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.BerthCommand;
 import io.berth.proof.balance.Host;
 import io.berth.proof.balance.Part;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -31,13 +27,7 @@ class BenchCostCommandTest {
         final Optional<String> missing = Host.local().missingProgram(Part.NGINX);
         assumeTrue(missing.isEmpty(), missing::get);
         final Path json = directory.resolve("cost.json");
-        final ByteArrayOutputStream text = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(text, true, UTF_8);
-        assertEquals(
-                0,
-                BerthCommand.execute(
-                        out, out, "bench", "cost", "--turn=1s", "--warm-up=1s", "--json=" + json),
-                () -> text.toString(UTF_8));
+        BERTH.ok("bench cost --turn=1s --warm-up=1s", "--json=" + json);
         final JsonNode report = new ObjectMapper().readTree(json.toFile());
         for (final String process : List.of("front-end", "worker", "sandboxes", "node")) {
             final JsonNode cost = report.at("/costs/64 callers, Berth/" + process);

@@ -1,15 +1,13 @@
 package io.berth.proof.command;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 @Tag("release")
 class BenchHeartCommandTest {
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @TempDir private Path directory;
 
@@ -33,18 +29,13 @@ class BenchHeartCommandTest {
         final Path json = directory.resolve("heart.json");
         final Path markdown = directory.resolve("heart.md");
 
-        assertEquals(
-                0,
-                run(
-                        "--sizes=100",
-                        "--only=warm-pair,state-size",
-                        "--warm-ups=0",
-                        "--iterations=1",
+        final String text =
+                BERTH.ok(
+                        "bench heart --sizes=100 --only=warm-pair,state-size --warm-ups=0 --iterations=1",
                         "--iteration-ms=10",
                         "--no-huge-pages",
                         "--markdown=" + markdown,
-                        "--json=" + json),
-                this::err);
+                        "--json=" + json);
 
         final JsonNode report = new ObjectMapper().readTree(json.toFile());
         final JsonNode results = report.get("results");
@@ -63,8 +54,8 @@ class BenchHeartCommandTest {
         assertTrue(report.get("longestEntries").isEmpty());
         assertTrue(report.get("targets").get(0).get("met").isBoolean());
         assertTrue(Files.readString(markdown).contains("| warm-pair | zipf | "));
-        final String text = out.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains("machine: ") && text.contains("JVM options: "), text);
+
+        assertHas(text, "machine: ", "JVM options: ");
     }
 
     @ParameterizedTest
@@ -83,24 +74,7 @@ class BenchHeartCommandTest {
                 "--json=/no/such/dir | cannot write /no/such/dir: its directory is missing",
             })
     void shouldTellInOneLineWhatIsWrong(final String option, final String line) {
-        assertEquals(2, run(option));
-
-        assertTrue(err().startsWith("berth: " + line), this::err);
-        assertEquals(1, err().lines().count(), this::err);
-    }
-
-    private int run(final String... options) {
-        final String[] args = new String[options.length + 2];
-        args[0] = "bench";
-        args[1] = "heart";
-        System.arraycopy(options, 0, args, 2, options.length);
-        return BerthCommand.execute(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                args);
-    }
-
-    private String err() {
-        return err.toString(StandardCharsets.UTF_8);
+        final String err = BERTH.run("bench heart", option).failsInOneLine(2).err();
+        assertTrue(err.startsWith("berth: " + line), err);
     }
 }

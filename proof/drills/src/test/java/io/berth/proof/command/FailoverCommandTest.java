@@ -1,12 +1,9 @@
 package io.berth.proof.command;
 
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,22 +26,14 @@ class FailoverCommandTest {
         "--json=/no/such/directory/f.json,cannot write"
     })
     void shouldRefuseAWrongOptionInOneLine(final String option, final String expected) {
-        final ByteArrayOutputStream err = new ByteArrayOutputStream();
-        final PrintStream nowhere = new PrintStream(new ByteArrayOutputStream());
-
-        final int code =
-                BerthCommand.execute(
-                        nowhere,
-                        new PrintStream(err, true, StandardCharsets.UTF_8),
-                        "failover",
-                        option);
-
         final List<String> lines =
-                err.toString(StandardCharsets.UTF_8)
+                BERTH.run("failover", option)
+                        .exits(2)
+                        .err()
                         .lines()
                         .filter(line -> !line.startsWith("Try "))
                         .toList();
-        assertEquals(2, code, lines::toString);
+
         assertEquals(1, lines.size(), lines::toString);
         assertTrue(lines.get(0).contains(expected), lines::toString);
     }

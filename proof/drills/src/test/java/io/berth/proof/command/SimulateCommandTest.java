@@ -1,23 +1,22 @@
 package io.berth.proof.command;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.BerthCommand;
 import io.berth.proof.trace.AzureTraceReader;
 import io.berth.proof.trace.CpuMix;
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Output;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,8 +49,6 @@ class SimulateCommandTest {
 
     @TempDir private Path directory;
 
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private Path sample;
 
     @BeforeEach
@@ -71,7 +68,7 @@ class SimulateCommandTest {
         final Path json = directory.resolve("day.json");
         final Path plot = directory.resolve("day.png");
 
-        assertEquals(0, run("--minutes", "20", "--json", json + "", "--plot", plot + ""), err());
+        final String text = run("--minutes 20 --json", json, "--plot", plot).ok();
 
         final JsonNode report = new ObjectMapper().readTree(json.toFile());
         assertEquals(KEYS, names(report));
@@ -82,26 +79,19 @@ class SimulateCommandTest {
         assertTrue(report.get("coldStarts").asLong() > 0);
         assertTrue(report.get("rejectedByReason").isObject());
         assertTrue(Files.size(plot) > 10_000);
-        final String text = out.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains("arrivals are random (Poisson)"), text);
-        assertTrue(text.contains("80 workers of 32768 MB in 3 zones"), text);
-        assertTrue(text.contains("machine: "), text);
+
+        assertHas(
+                text,
+                "arrivals are random (Poisson)",
+                "80 workers of 32768 MB in 3 zones",
+                "machine: ");
     }
 
     @Test
     void shouldCompareInTheOrderOfTheList() throws IOException {
         final Path json = directory.resolve("day.json");
 
-        assertEquals(
-                0,
-                run(
-                        "--minutes",
-                        "5",
-                        "--compare",
-                        "pack,lru,hash/greedy-dual",
-                        "--json",
-                        json + ""),
-                err());
+        run("--minutes 5 --compare pack,lru,hash/greedy-dual --json", json).exits(0);
 
         final JsonNode report = new ObjectMapper().readTree(json.toFile());
         assertTrue(report.isArray());
@@ -117,7 +107,7 @@ class SimulateCommandTest {
     void shouldWriteAnArrayForAListOfOne() throws IOException {
         final Path json = directory.resolve("day.json");
 
-        assertEquals(0, run("--minutes", "1", "--compare", "lru", "--json", json + ""), err());
+        run("--minutes 1 --compare lru --json", json).exits(0);
 
         assertEquals(1, new ObjectMapper().readTree(json.toFile()).size());
         assertTrue(new ObjectMapper().readTree(json.toFile()).isArray());
@@ -127,69 +117,57 @@ class SimulateCommandTest {
     void shouldSayInOneLineWhatIsWrong() throws IOException {
         assertLine(
                 "--policy 'best' is none of hybrid, least-loaded, random, pack, hash, previous, per-call, least-connections",
-                "--policy",
-                "best");
+                "--policy best");
         assertLine(
                 "--keep-alive 'ever' is none of fixed, histogram, greedy-dual, lru",
-                "--keep-alive",
-                "ever");
-        assertLine("--compare names hybrid/fixed twice ('fixed')", "--compare", "hybrid,fixed");
-        assertLine("--workers is 1 to 10000", "--workers", "0");
-        assertLine("--memory-mb is 1 to 16777216", "--memory-mb", "0");
-        assertLine("--zones is 1 to 64", "--zones", "65");
-        assertLine("--minutes is 1 to 1440", "--minutes", "1441");
-        assertLine("--scale is 0.001 to 1000", "--scale", "0");
-        assertLine("--day is 1 to 14, or 0", "--day", "15");
-        assertLine("--plot p.gif must end in .png or .svg", "--plot", "p.gif");
+                "--keep-alive ever");
+        assertLine("--compare names hybrid/fixed twice ('fixed')", "--compare hybrid,fixed");
+        assertLine("--workers is 1 to 10000", "--workers 0");
+        assertLine("--memory-mb is 1 to 16777216", "--memory-mb 0");
+        assertLine("--zones is 1 to 64", "--zones 65");
+        assertLine("--minutes is 1 to 1440", "--minutes 1441");
+        assertLine("--scale is 0.001 to 1000", "--scale 0");
+        assertLine("--day is 1 to 14, or 0", "--day 15");
+        assertLine("--plot p.gif must end in .png or .svg", "--plot p.gif");
         Files.writeString(
                 sample.resolve("memory.csv.gz"),
                 "HashApp,HashOwner,AverageAllocatedMb\na,b,much\n");
         assertLine(
                 sample.resolve("memory.csv.gz")
-                        + ": row 2: column AverageAllocatedMb: 'much' is not a number; omit units and thousands separators");
+                        + ": row 2: column AverageAllocatedMb: 'much' is not a number; omit units and thousands separators",
+                "");
         Files.delete(sample.resolve("memory.csv.gz"));
         assertLine(
                 sample
-                        + ": found no file with memory in the name and the extension .csv or .csv.gz; expected exactly one");
+                        + ": found no file with memory in the name and the extension .csv or .csv.gz; expected exactly one",
+                "");
     }
 
     @Test
     void shouldRefuseBadCpusAndCallers() {
-        assertLine("--cores is a list of numbers from 1 to 4096", "--cores", "4,0");
-        assertLine("--cpu-use is 1 to 200", "--cpu-use", "0");
-        assertLine("give only one of --scale and --cpu-use", "--cpu-use", "60", "--scale", "2");
+        assertLine("--cores is a list of numbers from 1 to 4096", "--cores 4,0");
+        assertLine("--cpu-use is 1 to 200", "--cpu-use 0");
+        assertLine("give only one of --scale and --cpu-use", "--cpu-use 60 --scale 2");
         assertLine(
                 "--cpu-use 200 would scale the invocations beyond 0.001 to 1000; change --workers or --cores",
-                "--cpu-use",
-                "200",
-                "--cores",
-                "4096",
-                "--workers",
-                "10000");
+                "--cpu-use 200 --cores 4096 --workers 10000");
         assertLine(
                 "--crowded-workers is at most the number of workers, here 80",
-                "--crowded-workers",
-                "81");
+                "--crowded-workers 81");
         assertLine(
                 "--slow-workers is at most the number of workers, here 2",
-                "--slow-workers",
-                "3",
-                "--workers",
-                "2");
+                "--slow-workers 3 --workers 2");
         assertLine("--slow-workers is at least 0", "--slow-workers=-1");
-        assertLine("--crowded-by is 1 to 95", "--crowded-by", "100");
-        assertLine("--slow-speed is 5 to 99", "--slow-speed", "0");
-        assertLine("--start-cpu is at most as long as --start-up", "--start-cpu", "2s");
+        assertLine("--crowded-by is 1 to 95", "--crowded-by 100");
+        assertLine("--slow-speed is 5 to 99", "--slow-speed 0");
+        assertLine("--start-cpu is at most as long as --start-up", "--start-cpu 2s");
         assertLine(
                 "--warm-up is shorter than the simulated time, here 1m",
-                "--minutes",
-                "1",
-                "--warm-up",
-                "1m");
-        assertLine("--clients is 0 to 64", "--clients", "65");
+                "--minutes 1 --warm-up 1m");
+        assertLine("--clients is 0 to 64", "--clients 65");
         assertLine("--standing-bookings needs --clients", "--standing-bookings");
-        assertLine("--callers is 0 to 50000", "--callers", "50001");
-        assertLine("give only one of TRACE_DIR and --hot-functions", "--hot-functions", "5");
+        assertLine("--callers is 0 to 50000", "--callers 50001");
+        assertLine("give only one of TRACE_DIR and --hot-functions", "--hot-functions 5");
     }
 
     @Test
@@ -199,7 +177,7 @@ class SimulateCommandTest {
                 "simulate --hot-functions 5 --workers 3 --cores 2,4 --slow-workers 1 --cpu-use 40 --clients 2"
                         + " --compare hybrid,previous,least-connections --json";
 
-        assertEquals(0, execute(List.of(command.split(" ")), json.toString()), err());
+        final String text = BERTH.ok(command, json);
 
         final JsonNode report = new ObjectMapper().readTree(json.toFile());
         assertEquals(
@@ -212,39 +190,21 @@ class SimulateCommandTest {
             assertEquals(3, run.get("cpuUseByWorker").size());
             assertEquals(0.4, run.get("cpuUse").asDouble(), 0.02);
         }
-        final String text = out.toString(StandardCharsets.UTF_8);
-        assertTrue(text.contains(CpuMix.DESCRIPTION), text);
-        assertTrue(text.contains("the trace needs 40 % of the CPUs"), text);
+
+        assertHas(text, CpuMix.DESCRIPTION, "the trace needs 40 % of the CPUs");
     }
 
-    private void assertLine(final String message, final String... options) {
-        out.reset();
-        err.reset();
-        assertEquals(2, run(options), message);
-        assertEquals("berth: " + message, err().strip());
-        assertFalse(out.toString(StandardCharsets.UTF_8).contains("simulating"), "began before");
+    private void assertLine(final String message, final String options) {
+        assertLacks(run(options).failsWith(2, "berth: " + message).out(), "simulating");
+    }
+
+    private Output run(final String words, final Object... arguments) {
+        return BERTH.run("simulate", sample, Program.line(words, arguments));
     }
 
     private static List<String> names(final JsonNode object) {
         final List<String> names = new ArrayList<>();
         object.fieldNames().forEachRemaining(names::add);
         return names;
-    }
-
-    private String err() {
-        return err.toString(StandardCharsets.UTF_8);
-    }
-
-    private int run(final String... options) {
-        return execute(List.of("simulate", sample.toString()), options);
-    }
-
-    private int execute(final List<String> command, final String... options) {
-        final List<String> args = new ArrayList<>(command);
-        args.addAll(Arrays.asList(options));
-        return BerthCommand.execute(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                args.toArray(String[]::new));
     }
 }

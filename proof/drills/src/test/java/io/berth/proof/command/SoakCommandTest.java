@@ -1,11 +1,8 @@
 package io.berth.proof.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,10 +18,8 @@ class SoakCommandTest {
                 "--percentiles plot.pdf | --percentiles plot.pdf must end in .svg"
             })
     void shouldRefuseInOneLineBeforeItStartsAnything(final String options, final String line) {
-        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        final PrintStream stream = new PrintStream(printed, true, UTF_8);
-        final String[] words = ("soak --rate 1 --duration 1 " + options).split(" ");
-        assertEquals(2, BerthCommand.execute(stream, stream, words));
-        assertEquals("berth: " + line, printed.toString(UTF_8).strip());
+        assertEquals(
+                "berth: " + line,
+                BERTH.run("soak --rate 1 --duration 1 " + options).exits(2).text().strip());
     }
 }

@@ -33,54 +33,10 @@ class LoadTallyTest {
 
     @Test
     void shouldKeepWarmAndColdApart() {
-        tally.accept(
-                new LoadCall(
-                        0,
-                        ClientEnd.RAN,
-                        EndReason.NONE,
-                        PlacementKind.WARM,
-                        0,
-                        MS,
-                        3 * MS,
-                        0,
-                        0,
-                        1));
-        tally.accept(
-                new LoadCall(
-                        1,
-                        ClientEnd.RAN,
-                        EndReason.NONE,
-                        PlacementKind.WARM,
-                        0,
-                        MS,
-                        3 * MS,
-                        0,
-                        0,
-                        1));
-        tally.accept(
-                new LoadCall(
-                        2,
-                        ClientEnd.RAN,
-                        EndReason.NONE,
-                        PlacementKind.WARM,
-                        0,
-                        MS,
-                        3 * MS,
-                        0,
-                        0,
-                        1));
-        tally.accept(
-                new LoadCall(
-                        3,
-                        ClientEnd.RAN,
-                        EndReason.NONE,
-                        PlacementKind.COLD,
-                        0,
-                        40 * MS,
-                        50 * MS,
-                        0,
-                        0,
-                        1));
+        ran(0, PlacementKind.WARM, MS, 3 * MS);
+        ran(1, PlacementKind.WARM, MS, 3 * MS);
+        ran(2, PlacementKind.WARM, MS, 3 * MS);
+        ran(3, PlacementKind.COLD, 40 * MS, 50 * MS);
 
         assertEquals(0.75, tally.warmRate());
         assertEquals(1, tally.placed(PlacementKind.COLD));
@@ -88,6 +44,13 @@ class LoadTallyTest {
         assertEquals(50_000, tally.total(PlacementKind.COLD).maxUs(), 50);
         assertEquals(40_000, tally.placement().maxUs(), 40);
         assertEquals(50_000, tally.total().maxUs(), 50);
+    }
+
+    private void ran(
+            final int index, final PlacementKind kind, final long placedNs, final long endedNs) {
+        tally.accept(
+                new LoadCall(
+                        index, ClientEnd.RAN, EndReason.NONE, kind, 0, placedNs, endedNs, 0, 0, 1));
     }
 
     private void end(final ClientEnd end, final EndReason reason) {

@@ -59,21 +59,7 @@ class ArrivalsTest {
 
     @Test
     void shouldSpreadTheArrivalsOfAMinuteEvenly() {
-        final int[] perMinute = {60_000};
-        final Trace trace =
-                new Trace(
-                        "even",
-                        List.of(
-                                new TraceFunction(
-                                        "f",
-                                        "a",
-                                        "o",
-                                        perMinute,
-                                        new RunTimes(new double[7], 0),
-                                        1)),
-                        1,
-                        0,
-                        0);
+        final Trace trace = minuteOf(60_000, new RunTimes(new double[7], 0));
         final Arrivals arrivals = new Arrivals(trace, 1, 3);
         final int[] perSecond = new int[60];
         while (arrivals.nextNs() != Long.MAX_VALUE) {
@@ -91,13 +77,7 @@ class ArrivalsTest {
     void shouldDrawRunTimesFromThePercentilesWithTheirMean() {
         final double[] percentilesMs = {10, 10, 20, 30, 60, 100, 500};
         final RunTimes times = new RunTimes(percentilesMs, 0);
-        final Trace trace =
-                new Trace(
-                        "runs",
-                        List.of(new TraceFunction("f", "a", "o", new int[] {200_000}, times, 1)),
-                        1,
-                        0,
-                        0);
+        final Trace trace = minuteOf(200_000, times);
         final Arrivals arrivals = new Arrivals(trace, 1, 3);
         double sumNs = 0;
         while (arrivals.nextNs() != Long.MAX_VALUE) {
@@ -110,21 +90,7 @@ class ArrivalsTest {
 
     @Test
     void shouldRefuseAMinuteOfMoreThanCanBeHeld() {
-        final int[] perMinute = {Integer.MAX_VALUE};
-        final Trace trace =
-                new Trace(
-                        "much",
-                        List.of(
-                                new TraceFunction(
-                                        "f",
-                                        "a",
-                                        "o",
-                                        perMinute,
-                                        new RunTimes(new double[7], 0),
-                                        1)),
-                        1,
-                        0,
-                        0);
+        final Trace trace = minuteOf(Integer.MAX_VALUE, new RunTimes(new double[7], 0));
 
         final TraceException failure =
                 assertThrows(TraceException.class, () -> new Arrivals(trace, 1, 1));
@@ -132,5 +98,11 @@ class ArrivalsTest {
         assertEquals(
                 "minute 1 has 2147483647 invocations, at most 20000000 can be simulated",
                 failure.getMessage());
+    }
+
+    private static Trace minuteOf(final int invocations, final RunTimes times) {
+        final TraceFunction function =
+                new TraceFunction("f", "a", "o", new int[] {invocations}, times, 1);
+        return new Trace("one minute", List.of(function), 1, 0, 0);
     }
 }
