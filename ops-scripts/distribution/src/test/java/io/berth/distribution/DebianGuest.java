@@ -1,14 +1,15 @@
 package io.berth.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
@@ -67,13 +68,7 @@ final class DebianGuest implements AutoCloseable {
         }
         build(
                 directory,
-                "unshare",
-                "--net",
-                "--uts",
-                "--pid",
-                "--kill-child",
-                "--mount-proc",
-                "bash",
+                "unshare --net --uts --pid --kill-child --mount-proc bash",
                 SCRIPTS + "/disk.sh",
                 debian,
                 preparation);
@@ -88,7 +83,7 @@ final class DebianGuest implements AutoCloseable {
     }
 
     static void assumeHostCan() {
-        Installation.assumePrograms("qemu-system-x86_64", "mmdebstrap", "mke2fs", "ip", "git");
+        Program.requireAll("qemu-system-x86_64", "mmdebstrap", "mke2fs", "ip", "git");
         assumeTrue("root".equals(System.getProperty("user.name")), "this test needs root");
         assumeTrue("amd64".equals(System.getProperty("os.arch")), "this test needs x86-64");
     }
@@ -107,35 +102,15 @@ final class DebianGuest implements AutoCloseable {
         if (Files.notExists(result)) {
             final Path partial =
                     Files.createTempDirectory(Files.createDirectories(CACHE), "partial");
-            build(
-                    SCRIPTS,
-                    "unshare",
-                    "--mount",
-                    "bash",
-                    script.toString(),
-                    partial + "/result",
-                    version);
+            build(SCRIPTS, "unshare --mount bash", script, partial + "/result", version);
             Files.move(partial.resolve("result"), result);
             Files.delete(partial);
         }
         return result;
     }
 
-    private static void build(final Path directory, final String... command) throws Exception {
-        final Path log = Path.of("target/guest-build.log");
-        final Process process =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
-        try {
-            assertTrue(
-                    process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0,
-                    Files.readString(log));
-        } finally {
-            Installation.kill(process);
-        }
+    private static void build(final Path directory, final String words, final Object... arguments) {
+        Program.of(words, arguments).in(directory).within(Duration.ofMinutes(LIMIT_MINUTES)).ok();
     }
 
     /**
@@ -177,6 +152,6 @@ final class DebianGuest implements AutoCloseable {
 
     @Override
     public void close() {
-        Installation.kill(qemu);
+        Program.kill(qemu);
     }
 }

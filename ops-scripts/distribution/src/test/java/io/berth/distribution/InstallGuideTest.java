@@ -1,11 +1,11 @@
 package io.berth.distribution;
 
-import static io.berth.distribution.Installation.assertHas;
-import static io.berth.distribution.Installation.find;
+import static io.berth.testing.Texts.assertFinds;
+import static io.berth.testing.Texts.find;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.concurrent.Await;
-import io.berth.testing.HostPrograms;
+import io.berth.testing.Program;
 import io.berth.testing.TestImages;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class InstallGuideTest {
     @Test
     void shouldRunFunctionsAsTheServiceUserAndCountThemAcrossTheDeathOfTheLeader()
             throws IOException {
-        Installation.assumePrograms("node", "umoci", "busybox");
+        Program.requireAll("node", "umoci", "busybox");
         try (TestHost first = new TestHost(directory, "000");
                 TestHost second = new TestHost(directory, "000");
                 TestHost third = new TestHost(directory, "077")) {
@@ -99,21 +99,21 @@ class InstallGuideTest {
             host.run("chown root /var/lib/berth/worker");
             host.start("worker");
             host.await(ready, "cannot write to /var/lib/berth/worker/sandboxes-w");
-            assertHas(host.run(1, WORKER_DOCTOR), "fail +sandbox files .*berth worker repair");
+            assertFinds(host.run(1, WORKER_DOCTOR), "fail +sandbox files .*berth worker repair");
 
-            assertHas(host.install(), "/var/lib/berth/worker now belongs to the user berth");
+            assertFinds(host.install(), "/var/lib/berth/worker now belongs to the user berth");
 
             host.await("cat /run/berth-worker.log", "the host fault has cleared");
-            assertHas(host.run(ready), "it is not registered");
+            assertFinds(host.run(ready), "it is not registered");
         }
     }
 
     private void startNodes() {
-        final String key = find(PUBLIC_KEY, operator.run(step("berth keys make")));
+        final String key = find(operator.run(step("berth keys make")), PUBLIC_KEY);
         operator.run("umask 077; " + step("echo 'prod"));
         hosts.parallelStream()
                 .forEach(host -> host.run(step("berth node init").replaceFirst(PUBLIC_KEY, key)));
-        assertHas(hosts.get(2).run(step("berth doctor")), "ran as the user berth");
+        assertFinds(hosts.get(2).run(step("berth doctor")), "ran as the user berth");
         // A node must close a directory that was created by hand.
         operator.run("chmod 755 /var/lib/berth/node /var/lib/berth/events");
         hosts.forEach(host -> host.start("node"));
@@ -124,7 +124,7 @@ class InstallGuideTest {
 
     private void startWorker(final TestHost host) {
         authorise(host.run(step("berth worker join")));
-        assertHas(
+        assertFinds(
                 host.run(step(WORKER_DOCTOR)),
                 "ok +isolation +bubblewrap",
                 "ok +usage file",
@@ -134,14 +134,14 @@ class InstallGuideTest {
 
     private void startFrontEnd(final TestHost host) {
         authorise(host.run(step("berth front-end init")));
-        accessKey = find("(export .*\n)+", host.run(step("berth front-end add-key")));
+        accessKey = find(host.run(step("berth front-end add-key")), "(export .*\n)+");
         host.run(step("echo 'berth.front.domain"));
         host.start("front-end");
         awaitReady(List.of(host), 9_000);
     }
 
     private void authorise(final String instructions) {
-        operator.run(find("berth keys add .*", instructions) + PATIENTLY);
+        operator.run(find(instructions, "berth keys add .*") + PATIENTLY);
     }
 
     private void deploy() {
@@ -158,7 +158,7 @@ class InstallGuideTest {
                                 "app.py",
                                 "import os\ndef handler(event, context): return os.getcwd()"),
                         "app.handler");
-        HostPrograms.run(layout, "tar -cf", operator.home().resolve("image.tar"), ".");
+        Program.of("tar -cf", operator.home().resolve("image.tar"), ".").in(layout).ok();
         operator.run("berth functions create image --image image.tar" + PATIENTLY);
         operator.run("rm image.tar");
         assertEquals("\"/var/task\" 200", invoke("image", "RequestResponse"));

@@ -1,19 +1,20 @@
 package io.berth.distribution;
 
-import static io.berth.distribution.Installation.assertHas;
-import static io.berth.distribution.Installation.find;
+import static io.berth.testing.Texts.assertFinds;
+import static io.berth.testing.Texts.assertLacks;
+import static io.berth.testing.Texts.find;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.concurrent.Await;
+import io.berth.testing.Http;
+import io.berth.testing.Program;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,14 +65,14 @@ class InstalledClusterTest {
 
     @Test
     void shouldComeUpBeScrapedAndExplainItsCallsAlsoUnderANewLeader() throws Exception {
-        Installation.assumePrograms("prometheus", "promtool");
+        Program.requireAll("prometheus", "promtool");
         try (Installation installed = new Installation(directory)) {
             host = installed;
             startNodes();
             startWorker();
             final String refused = callAndExplain();
             scrape();
-            assertHas(
+            assertFinds(
                     berth(0, "top --interval 500ms"), "LEADER", "shop/hello", "w1 +ACTIVE +0 +1 ");
             loseNodes(refused);
         }
@@ -88,7 +89,7 @@ class InstalledClusterTest {
             nodes.add(start("node" + id, said));
             if (id == 0) {
                 awaitAnswer(nodeHttp.get(0) + "/live", "200 live");
-                assertHas(get(nodeHttp.get(0) + "/ready"), "^503 not ready");
+                assertFinds(get(nodeHttp.get(0) + "/ready"), "^503 not ready");
             }
         }
         nodeHttp.forEach(node -> awaitAnswer(node + "/ready", "200 ready"));
@@ -102,7 +103,7 @@ class InstalledClusterTest {
                                 .formatted(ingress, worker));
         start("w1", said);
         awaitAnswer(worker + "/ready", "503 not ready: it is not registered with the cluster");
-        host.type(0, find("berth keys add .*", said) + " --connect-timeout 60s");
+        host.type(0, find(said, "berth keys add .*") + " --connect-timeout 60s");
         awaitAnswer(worker + "/ready", "200 ready");
     }
 
@@ -112,7 +113,7 @@ class InstalledClusterTest {
                 directory.resolve(name + ".properties"),
                 "berth.aeron.dir=" + directory.resolve(name + "-driver") + "\n",
                 StandardOpenOption.APPEND);
-        return host.start(name + ".log", "sh", "-c", "exec " + find("berth-service .*", said));
+        return host.start(name + ".log", "sh", "-c", "exec " + find(said, "berth-service .*"));
     }
 
     /**
@@ -124,17 +125,17 @@ class InstalledClusterTest {
         berth(0, "functions create off --reserved 0");
         final String ran =
                 find(
-                        "explain \\d+",
-                        berth(0, "invoke hello --tenant shop --payload 1000 --key shop.key"));
-        assertHas(
+                        berth(0, "invoke hello --tenant shop --payload 1000 --key shop.key"),
+                        "explain \\d+");
+        assertFinds(
                 berth(0, ran + " --key shop.key"),
                 "of shop/hello",
                 "why this worker +w1",
                 "started for a queued call");
-        final String refused = find("explain [\\d.]+", berth(1, "invoke off"));
-        assertHas(berth(0, "explain off"), find("[\\d.]+", refused) + " .* FUNCTION_DISABLED");
-        assertHas(berth(1, refused + " --key shop.key"), "knows no call");
-        assertHas(berth(1, "explain off --key shop.key"), "no function default/off");
+        final String refused = find(berth(1, "invoke off"), "explain [\\d.]+");
+        assertFinds(berth(0, "explain off"), find(refused, "[\\d.]+") + " .* FUNCTION_DISABLED");
+        assertFinds(berth(1, refused + " --key shop.key"), "knows no call");
+        assertFinds(berth(1, "explain off --key shop.key"), "no function default/off");
         return refused;
     }
 
@@ -148,7 +149,7 @@ class InstalledClusterTest {
                         .replaceFirst("\\[.*:20151]", "[]")
                         .replaceFirst("\\[.*:20112]", "[]")
                         .replaceFirst("\\[.*:20210]", "[" + worker + "]");
-        assertFalse(own.contains("10.0."), own);
+        assertLacks(own, "10.0.");
         Files.writeString(settings, own);
         host.start(
                 "prometheus.log",
@@ -194,12 +195,12 @@ class InstalledClusterTest {
 
     private void loseNodes(final String refused) throws Exception {
         final int first = leader();
-        Installation.kill(nodes.get(first));
+        Program.kill(nodes.get(first));
         awaitSeries("ALERTS{alertname='BerthProcessDown', instance='" + nodeHttp.get(first) + "'}");
-        assertHas(
+        assertFinds(
                 berth(0, refused),
                 "why refused +FUNCTION_DISABLED, function default/off is disabled");
-        assertHas(berth(0, "top --interval 500ms"), "WARN +node " + first + " does not answer");
+        assertFinds(berth(0, "top --interval 500ms"), "WARN +node " + first + " does not answer");
 
         // Without this one there is no majority: only its script can bring it back.
         final int second = leader();
@@ -209,7 +210,7 @@ class InstalledClusterTest {
                 Await.until(
                         Installation.LIMIT, () -> jvm.stream().noneMatch(ProcessHandle::isAlive)));
         awaitAnswer(nodeHttp.get(second) + "/ready", "200 ready");
-        assertHas(body(nodeHttp.get(second) + "/metrics"), "reason=\"function_disabled\"} 0.0");
+        assertFinds(body(nodeHttp.get(second) + "/metrics"), "reason=\"function_disabled\"} 0.0");
     }
 
     private int leader() {
@@ -227,7 +228,7 @@ class InstalledClusterTest {
     }
 
     private String makeKey(final String file) throws Exception {
-        return find("berth-public-\\S+", host.type(0, "berth keys make " + file));
+        return find(host.type(0, "berth keys make " + file), "berth-public-\\S+");
     }
 
     private String berth(final int exitCode, final String line) throws Exception {
@@ -262,23 +263,16 @@ class InstalledClusterTest {
     }
 
     private static String body(final String address) {
-        return find("(?s)(?<=^200 ).*", get(address));
+        return find(get(address), "(?s)(?<=^200 ).*");
     }
 
     /** Status and text, or why there is no answer. */
     private static String get(final String address) {
         try {
-            final HttpURLConnection http =
-                    (HttpURLConnection)
-                            URI.create("http://" + address).toURL().openConnection(Proxy.NO_PROXY);
-            http.setReadTimeout(30_000);
-            try (InputStream in =
-                    http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
-                return http.getResponseCode()
-                        + " "
-                        + (in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (final IOException ex) {
+            final HttpResponse<String> response =
+                    Http.get("http://" + address).within(Duration.ofSeconds(30)).send();
+            return response.statusCode() + " " + response.body();
+        } catch (final UncheckedIOException ex) {
             return ex.toString();
         }
     }

@@ -1,13 +1,14 @@
 package io.berth.distribution;
 
-import static io.berth.distribution.Installation.assertHas;
-import static io.berth.distribution.Installation.find;
+import static io.berth.testing.Texts.assertFinds;
+import static io.berth.testing.Texts.find;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.ops.network.PortTable;
 import io.berth.registry.join.HostRole;
 import io.berth.registry.join.JoinToken;
+import io.berth.testing.Program;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,10 +34,15 @@ class JoinedClusterTest {
     private static final String RAN = "A function was deployed, ran in a sandbox";
     private static final String PATIENTLY = " --connect-timeout 60s";
     private static final int NOTICE_S = 5;
+    private static final String WORKER_IS_GONE =
+            "(?s)\\A(?!.*worker-10.0.0.1 [^\n]*ACTIVE).*worker-10.0.0.2 ";
     private static final String SECRET = "marked-secret-7f3a9c";
 
     /** Twelve processes share the test machine's CPUs. */
     private static final String NO_WARM_UP = "export BERTH_WARM_UP_CALLS=0; ";
+
+    /** For a cluster in which no node fails. */
+    private static final String PATIENT = "export BERTH_FAILOVER_PROFILE=patient; ";
 
     @TempDir private Path directory;
     private final List<TestHost> hosts = new ArrayList<>();
@@ -50,27 +56,27 @@ class JoinedClusterTest {
 
     @Test
     void shouldServeOverTlsAndReplaceADeadHostUnderTraffic() throws IOException {
-        Installation.assumePrograms("node");
+        Program.require("node");
         createHosts(4);
         operator.copy("capture.py", "traffic.py");
         operator.run("/usr/bin/python3 capture.py >capture 2>&1 &");
         final String printed = setUp(hosts.get(0), step("berth init"), true);
-        final String join = find("berth join " + TOKEN, printed);
-        assertHas(
+        final String join = find(printed, "berth join " + TOKEN);
+        assertFinds(
                 setUp(hosts.get(1), join, true), "starts when these hosts have joined: 10.0.0.3\n");
-        assertHas(setUp(hosts.get(2), join, true), RAN);
-        assertHas(operator.run(find("berth join " + TOKEN, printed.replace(join, ""))), RAN);
+        assertFinds(setUp(hosts.get(2), join, true), RAN);
+        assertFinds(operator.run(find(printed.replace(join, ""), "berth join " + TOKEN)), RAN);
 
-        assertHas(
+        assertFinds(
                 operator.run(step("berth deploy") + PATIENTLY),
                 "https://shop.default.apps.example.com:9000/");
         assertEquals("[\"tea\",\"coffee\"]", operator.run(step("curl") + " -sS"));
-        final String accessKey = find("(export .*\n)+", operator.run(step("berth access-keys")));
+        final String accessKey = find(operator.run(step("berth access-keys")), "(export .*\n)+");
         deployWithSecret();
 
         replaceUnderTraffic(accessKey);
 
-        assertNowhere(SECRET, find("(?<=SECRET_ACCESS_KEY=)\\S+", accessKey));
+        assertNowhere(SECRET, find(accessKey, "(?<=SECRET_ACCESS_KEY=)\\S+"));
     }
 
     private void deployWithSecret() {
@@ -80,7 +86,7 @@ class JoinedClusterTest {
         operator.run(
                 "berth functions create marked --code marked.py --secret P=password --env V=marked-variable"
                         + PATIENTLY);
-        assertHas(
+        assertFinds(
                 operator.run("berth invoke marked '\"marked-payload\"'"),
                 "(?m)^" + SECRET.length() + "$");
     }
@@ -91,30 +97,27 @@ class JoinedClusterTest {
                 accessKey
                         + "(AWS_EC2_METADATA_DISABLED=true /usr/bin/python3 traffic.py https://10.0.0.2:9000 https://10.0.0.3:9000; touch ended) >traffic 2>&1 &");
         operator.await("tail -n 30 traffic | grep -c ' ok$'", "30");
-        final double death = System.currentTimeMillis() / 1e3;
+        final double deathS = nowS();
         hosts.get(0).close();
+        final double usualNoticeS = nowS() + NOTICE_S;
+        // A busy machine delays the election, and with it the notice of the worker's silence.
+        operator.await("berth workers list" + PATIENTLY, WORKER_IS_GONE);
+        final double noticeS = Math.max(usualNoticeS, nowS());
 
         final String token =
-                find(TOKEN, operator.run(step("berth token create --role node") + PATIENTLY));
-        assertHas(
+                find(operator.run(step("berth token create --role node") + PATIENTLY), TOKEN);
+        assertFinds(
                 setUp(hosts.get(3), step("berth join --replace").replaceFirst(TOKEN, token), true),
                 RAN);
         operator.await("touch stop; ls", "ended");
 
         final List<String> lines = operator.run("cat traffic").lines().toList();
-        // Front ends still send to the dead worker until they notice its silence.
+
         assertEquals(
                 List.of(),
                 lines.stream()
                         .filter(line -> !line.endsWith(" ok"))
-                        .filter(
-                                line ->
-                                        !line.matches(".* RequestResponse .*UNKNOWN.WORKER_LOST.*")
-                                                || Math.abs(
-                                                                Double.parseDouble(
-                                                                                line.split(" ")[0])
-                                                                        - death)
-                                                        > NOTICE_S)
+                        .filter(line -> !wasLostWithTheWorker(line, deathS, noticeS))
                         .toList());
         operator.await(
                 "berth events list --json",
@@ -122,13 +125,26 @@ class JoinedClusterTest {
                         + lines.stream().filter(line -> line.endsWith("Event ok")).count()
                         + ",");
         operator.await("berth cluster status", "digests are equal on all nodes");
-        assertHas(
+        assertFinds(
                 operator.run("berth keys list; cat .config/berth/cells"),
                 "worker-10.0.0.1 .* withdrawn",
                 "front-end-10.0.0.1 .* withdrawn",
                 "operator-10.0.0.1 .* withdrawn",
                 "=10.0.0.4:20110,");
         assertEquals(survivors, processes());
+    }
+
+    /** Front ends still send calls to a dead worker until they notice its silence. */
+    private static boolean wasLostWithTheWorker(
+            final String line, final double deathS, final double noticeS) {
+        final String[] startAndEndS = line.split(" ");
+        return line.matches(".* RequestResponse .*UNKNOWN.WORKER_LOST.*")
+                && Double.parseDouble(startAndEndS[0]) <= noticeS
+                && Double.parseDouble(startAndEndS[1]) >= deathS;
+    }
+
+    private static double nowS() {
+        return System.currentTimeMillis() / 1e3;
     }
 
     /**
@@ -149,7 +165,7 @@ class JoinedClusterTest {
         final String search =
                 "grep -D skip -rsahoF -e %s -e '%s' -e marked-variable "
                         .formatted(secret, accessSecret);
-        assertHas(operator.run("berth cluster backup --to backup" + PATIENTLY), "master key");
+        assertFinds(operator.run("berth cluster backup --to backup" + PATIENTLY), "master key");
         assertEquals(
                 "marked-payload\n",
                 operator.run(search + "-e marked-payload -e 'BERTH DATA KEY' capture | sort -u"));
@@ -172,8 +188,8 @@ class JoinedClusterTest {
         server.run("ip address add 10.0.0.88/24 dev eth0");
         setUp(server, "berth init --hosts 10.0.0.88,10.0.0.66,10.0.0.67", true);
         server.run("ip address delete 10.0.0.88/24 dev eth0; chmod 644 /etc/berth/master.key");
-        assertHas(
-                setUp(server, "berth init --hosts 10.0.0.1", true),
+        assertFinds(
+                setUp(server, PATIENT + "berth init --hosts 10.0.0.1", true),
                 RAN,
                 "master.key to a safe place");
         assertEquals(
@@ -181,8 +197,8 @@ class JoinedClusterTest {
                 server.run(
                         "grep -rF 10.0.0.88 /etc/berth || true; stat -c %a /etc/berth/master.key"));
         final String expired =
-                find(TOKEN, server.run("berth token create --role worker --valid 1s"));
-        final String token = find(TOKEN, server.run("berth token create --role worker"));
+                find(server.run("berth token create --role worker --valid 1s"), TOKEN);
+        final String token = find(server.run("berth token create --role worker"), TOKEN);
         final JoinToken real = JoinToken.parse(token);
         final String state = "berth keys list; berth token list";
         final String before = server.run(state);
@@ -202,17 +218,17 @@ class JoinedClusterTest {
         assertRefused(expired, "the token expired at");
         assertEquals(before, server.run(state));
 
-        assertHas(
+        assertFinds(
                 worker.run(1, NO_WARM_UP + "berth join --wait 1s " + token),
                 "UDP",
                 "repeat this command");
-        assertHas(setUp(worker, "echo " + token + " | berth join --token-file -", false), RAN);
+        assertFinds(setUp(worker, "echo " + token + " | berth join --token-file -", false), RAN);
         assertRefused(token, "the token is used up");
-        assertHas(
+        assertFinds(
                 server.run("berth workers list; berth token list"),
                 "worker-10.0.0.2 .*ACTIVE",
                 " 1 of 1");
-        assertHas(
+        assertFinds(
                 server.run("berth init; cat .config/berth/domains"),
                 RAN,
                 "=https://apps.internal:9000");
@@ -225,7 +241,7 @@ class JoinedClusterTest {
         operator = hosts.get(0);
         setUp(operator, "berth init", true);
         deployWithSecret();
-        final String accessKey = find("(export .*\n)+", operator.run("berth access-keys create"));
+        final String accessKey = find(operator.run("berth access-keys create"), "(export .*\n)+");
         operator.run("berth cluster backup --to backup; cp /etc/berth/master.key .");
         stopServices();
         operator.run("rm -r /etc/berth /var/lib/berth .config");
@@ -241,11 +257,11 @@ class JoinedClusterTest {
                 step("berth cluster raise-epoch").replace(" N ", " 2 ") + "; echo succeeded",
                 "succeeded");
         operator.await(step("berth events resume") + "; echo succeeded", "succeeded");
-        assertHas(setUp(operator, step("berth init"), true), RAN);
+        assertFinds(setUp(operator, step("berth init"), true), RAN);
         stopServices();
         operator.run("dpkg --purge berth");
         operator.install();
-        assertHas(setUp(operator, "berth init", true), RAN);
+        assertFinds(setUp(operator, "berth init", true), RAN);
 
         assertEquals(
                 "" + SECRET.length(),
@@ -261,7 +277,7 @@ class JoinedClusterTest {
     }
 
     private void assertRefused(final String arguments, final String cause) {
-        assertHas(operator.run(1, "berth join " + arguments), "\\Aberth: .*" + cause + ".*\n\\z");
+        assertFinds(operator.run(1, "berth join " + arguments), "\\Aberth: .*" + cause + ".*\n\\z");
         operator.run("test ! -e /etc/berth; test ! -e /var/lib/berth; test ! -e .config");
     }
 
@@ -270,7 +286,7 @@ class JoinedClusterTest {
      * fragments.
      */
     private void createHosts(final int servers) throws IOException {
-        Installation.assumePrograms("nft", "pgrep");
+        Program.requireAll("nft", "pgrep");
         while (hosts.size() <= servers) {
             hosts.add(new TestHost(directory, hosts.size() % 2 == 0 ? "077" : "022"));
         }
@@ -316,7 +332,7 @@ class JoinedClusterTest {
                                                         row[1])));
         final String printed = host.run(NO_WARM_UP + command);
 
-        assertHas(printed, Pattern.quote(table.toString(UTF_8)));
+        assertFinds(printed, Pattern.quote(table.toString(UTF_8)));
         return printed;
     }
 

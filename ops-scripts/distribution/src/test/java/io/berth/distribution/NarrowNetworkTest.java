@@ -1,18 +1,19 @@
 package io.berth.distribution;
 
+import static io.berth.testing.Texts.find;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.concurrent.Await;
 import io.berth.ops.network.PortTable;
+import io.berth.testing.Program;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -70,7 +71,7 @@ class NarrowNetworkTest {
     }
 
     private void run(final String form) throws IOException {
-        Installation.assumePrograms("nft");
+        Program.require("nft");
         addresses = form;
         try (TestHost first = new TestHost(directory, "077");
                 TestHost second = new TestHost(directory, "077");
@@ -130,7 +131,7 @@ class NarrowNetworkTest {
     }
 
     private void findClosedPortsWithoutALeader() {
-        final String key = find("berth-public-\\S+", operator.run("berth keys make"));
+        final String key = find(operator.run("berth keys make"), "berth-public-\\S+");
         // The operator knows only one node, and so must follow redirections through its firewall.
         operator.run("echo 'prod = %s:20110' >~/.config/berth/cells".formatted(address(0)));
         servers.forEach(host -> host.run("berth node init --operator " + key + nodes()));
@@ -162,12 +163,12 @@ class NarrowNetworkTest {
         awaitReady(20_111);
         awaitReady(20_151);
         operator.run(
-                find("berth keys add .*", servers.get(1).run("berth worker join w" + nodes()))
+                find(servers.get(1).run("berth worker join w" + nodes()), "berth keys add .*")
                         + PATIENTLY);
         operator.run(
-                find("berth keys add .*", servers.get(2).run("berth front-end init" + nodes()))
+                find(servers.get(2).run("berth front-end init" + nodes()), "berth keys add .*")
                         + PATIENTLY);
-        accessKey = find("(export .*\n)+", servers.get(2).run("berth front-end add-key default"));
+        accessKey = find(servers.get(2).run("berth front-end add-key default"), "(export .*\n)+");
         servers.get(1).run("echo berth.warm.up.calls=0 >>/etc/berth/worker.properties");
         servers.get(2).run("echo berth.warm.up.calls=0 >>/etc/berth/front-end.properties");
         start(servers.get(1), "worker");
@@ -192,25 +193,7 @@ class NarrowNetworkTest {
     private void replaceLeader(final String service, final int port) {
         final TestHost leader =
                 servers.get(
-                        Await.find(
-                                        Installation.LIMIT,
-                                        () ->
-                                                IntStream.range(0, 3)
-                                                        .filter(
-                                                                i ->
-                                                                        operator.run(
-                                                                                        CURL
-                                                                                                + address(
-                                                                                                        i)
-                                                                                                + ':'
-                                                                                                + port
-                                                                                                + "/metrics")
-                                                                                .contains(
-                                                                                        "\nberth_"
-                                                                                                + service
-                                                                                                + "_leader 1"))
-                                                        .findFirst(),
-                                        () -> false)
+                        Await.find(Installation.LIMIT, () -> findLeader(service, port), () -> false)
                                 .orElseThrow());
         leader.run("kill -KILL $(cat /run/berth-%s.pid)".formatted(service));
         leader.await(
@@ -219,6 +202,16 @@ class NarrowNetworkTest {
         leader.start(service);
         leader.await("cat /run/berth-%s.log".formatted(service), "has fetched everything");
         awaitReady(port);
+    }
+
+    private OptionalInt findLeader(final String service, final int port) {
+        final String gauge = "\nberth_" + service + "_leader 1";
+        return IntStream.range(0, 3)
+                .filter(
+                        i ->
+                                operator.run(CURL + address(i) + ':' + port + "/metrics")
+                                        .contains(gauge))
+                .findFirst();
     }
 
     private void dropLargeDatagrams() {
@@ -236,7 +229,7 @@ class NarrowNetworkTest {
                         "UDP 20210 from node 2",
                         "UDP 20210 from this host"),
                 paths(report));
-        find("drops datagrams of 1216 bytes", report);
+        find(report, "drops datagrams of 1216 bytes");
     }
 
     private String invoke(final int length, final String type) {
@@ -277,11 +270,5 @@ class NarrowNetworkTest {
                 .results()
                 .map(MatchResult::group)
                 .toList();
-    }
-
-    private static String find(final String pattern, final String text) {
-        final Matcher match = Pattern.compile(pattern).matcher(text);
-        assertTrue(match.find(), text);
-        return match.group();
     }
 }

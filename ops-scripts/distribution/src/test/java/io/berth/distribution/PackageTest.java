@@ -1,8 +1,10 @@
 package io.berth.distribution;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.testing.Program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +27,7 @@ class PackageTest {
 
     @Test
     void shouldPassLintianWithoutAWarning() throws Exception {
-        Installation.assumePrograms("lintian");
+        Program.require("lintian");
         try (Installation host = new Installation(directory)) {
             host.run(0, "lintian", "--fail-on", "error,warning", Installation.DEB.toString());
         }
@@ -33,7 +35,7 @@ class PackageTest {
 
     @Test
     void shouldHaveUnitsThatSystemdAcceptsWithTheirProgram() throws Exception {
-        Installation.assumePrograms("systemd-analyze");
+        Program.require("systemd-analyze");
         try (Installation host = new Installation(directory)) {
             final String verify =
                     "systemd-analyze verify --root=\"$PWD\" --recursive-errors=no lib/systemd/system/berth*";
@@ -45,7 +47,7 @@ class PackageTest {
 
     @Test
     void shouldFireEachAlertWhereItIsDueAndNowhereElse() throws Exception {
-        Installation.assumePrograms("promtool");
+        Program.require("promtool");
         final Path tests = Path.of("src/test/resources/alerts-test.yml").toAbsolutePath();
         try (Installation host = new Installation(directory)) {
             host.run(0, "promtool", "test", "rules", tests.toString());
@@ -133,7 +135,7 @@ class PackageTest {
         echo 'berth.worker.name=two words' >"$file"
         env -u LANG -u LC_ALL -u LC_CTYPE berth-service worker "$file"
         """);
-            assertTrue(output.contains("berth.worker.name=two words"), output);
+            assertHas(output, "berth.worker.name=two words");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.berth.distribution;
 
-import static io.berth.distribution.Installation.assertHas;
+import static io.berth.testing.Texts.assertFinds;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ class SystemdTest {
 
             guest.reboot();
             assertEquals(ALL, guest.run("await_ready; running"));
-            assertHas(guest.run("call probe space"), DEFAULT_TMP);
+            assertFinds(guest.run("call probe space"), DEFAULT_TMP);
             guest.run("call probe hold 7 -H X-Amz-Invocation-Type:Event; await_held 7");
         }
     }
@@ -66,8 +66,8 @@ class SystemdTest {
                         Map.of("new", Installation.DEB),
                         "archive_classes new; install_package new; lengthen_timeouts")) {
             final String printed = guest.run("berth init --wait 30m");
-            assertHas(printed, "The cluster is ready");
-            assertFalse(printed.contains("sandbox /tmp"), printed);
+            assertFinds(printed, "The cluster is ready");
+            assertLacks(printed, "sandbox /tmp");
             guest.run("berth access-keys create >access");
             guest.run("printf swordfish | berth secrets set password");
             guest.run(
@@ -79,35 +79,35 @@ class SystemdTest {
             assertEquals(ALL, guest.run("await_ready; running"));
             assertEquals("active", guest.run("systemctl is-active berth.target"));
             assertEquals("\"swordfish\"", guest.run("call probe variable PASSWORD"));
-            assertHas(guest.run("call probe space"), DEFAULT_TMP);
+            assertFinds(guest.run("call probe space"), DEFAULT_TMP);
         }
     }
 
     private static void assertUpgrades(final DebianGuest guest) throws IOException {
         final String processes = guest.run("property MainPID");
-        assertHas(guest.run("install_package new"), "worker now belongs to the user berth");
+        assertFinds(guest.run("install_package new"), "worker now belongs to the user berth");
         assertEquals(processes, guest.run("property MainPID"));
 
         assertEquals(ALL, guest.run("systemctl restart berth.target; await_ready; running"));
         assertEquals("", guest.run("ps -o pid= " + processes + " || true"));
-        assertHas(
+        assertFinds(
                 guest.run("cat /proc/$(systemctl show --value -p MainPID berth-worker)/status"),
                 "Uid:\\s+[1-9]",
                 "CapPrm:\\s+0{16}");
     }
 
     private static void assertLimitsTmp(final DebianGuest guest) throws IOException {
-        assertHas(guest.run("call probe fill"), DEFAULT_TMP);
+        assertFinds(guest.run("call probe fill"), DEFAULT_TMP);
         assertEquals("95", guest.run("call probe allocate 95"));
         guest.run("create large 1024");
-        assertHas(guest.run("call large space"), "^102[4-9]$");
+        assertFinds(guest.run("call large space"), "^102[4-9]$");
     }
 
     private static void assertLimitsMemory(final DebianGuest guest) throws IOException {
         assertEquals("0", guest.run("call probe child 50"));
         assertEquals("-9", guest.run("call probe child 200"));
         assertEquals("0", guest.run("call probe space"), "the sandbox with the full /tmp survives");
-        assertHas(guest.run("call large allocate 200"), "Runtime.OutOfMemory");
+        assertFinds(guest.run("call large allocate 200"), "Runtime.OutOfMemory");
         assertEquals("95", guest.run("call large allocate 95"));
     }
 
@@ -118,11 +118,11 @@ class SystemdTest {
         final double before = Double.parseDouble(guest.run(starts));
 
         guest.run("call probe hold 100 >/dev/null 2>&1 & await_held 100");
-        assertHas(guest.run("call probe space"), DEFAULT_TMP);
+        assertFinds(guest.run("call probe space"), DEFAULT_TMP);
 
         assertEquals(before + 1, Double.parseDouble(guest.run(starts)));
         assertEquals("-9", guest.run("call probe child 200"));
-        assertHas(guest.run("call probe allocate 200"), "Runtime.OutOfMemory");
+        assertFinds(guest.run("call probe allocate 200"), "Runtime.OutOfMemory");
         guest.run("kill $(pgrep -xf 'sleep 100')");
     }
 

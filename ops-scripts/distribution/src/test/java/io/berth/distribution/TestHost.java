@@ -1,19 +1,22 @@
 package io.berth.distribution;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.concurrent.Await;
+import io.berth.testing.Eventually;
+import io.berth.testing.Output;
+import io.berth.testing.Program;
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /**
@@ -21,14 +24,14 @@ import java.util.regex.Pattern;
  * disappears with everything on it when it is closed, or when the test's JVM exits.
  */
 final class TestHost implements AutoCloseable {
-    private final Path output;
+    private final Path directory;
     private final String umask;
     private final Process holder;
     private final long pid;
 
     /** Creates a host whose commands and services all start with this umask. */
     TestHost(final Path directory, final String umask) throws IOException {
-        Installation.assumePrograms(
+        Program.requireAll(
                 "unshare", "nsenter", "setpriv", "ip", "dpkg", "adduser", "curl", "bwrap",
                 "python3");
         assumeTrue("root".equals(System.getProperty("user.name")), "this test needs root");
@@ -37,20 +40,13 @@ final class TestHost implements AutoCloseable {
                         && Files.notExists(Path.of("/var/lib/berth")),
                 "this test needs a machine on which Berth is not set up");
         this.umask = umask;
-        output = Files.createTempFile(directory, "output", "");
+        this.directory = directory;
         holder =
-                new ProcessBuilder(
-                                "unshare",
-                                "--net",
-                                "--mount",
-                                "--pid",
-                                "--fork",
-                                "--kill-child",
-                                "--mount-proc",
-                                "sh",
-                                "src/test/resources/host.sh",
-                                directory.toString(),
-                                Installation.DEB.toString())
+                Program.of(
+                                "unshare --net --mount --pid --fork --kill-child --mount-proc sh src/test/resources/host.sh",
+                                directory,
+                                Installation.DEB)
+                        .builder()
                         .redirectErrorStream(true)
                         .start();
         final String first = holder.inputReader().readLine();
@@ -75,7 +71,7 @@ final class TestHost implements AutoCloseable {
                 final String link =
                         "ip link add port%s up master eth0 type veth peer name eth0 netns %s"
                                 .formatted(i, hosts.get(i).pid);
-                assertEquals(0, first.enter("-n", link), first::output);
+                first.enter("-n", link).ok();
             }
             hosts.get(i)
                     .run(
@@ -118,66 +114,71 @@ final class TestHost implements AutoCloseable {
     }
 
     String run(final int exitCode, final String commands) {
-        assertEquals(exitCode, attempt(commands), () -> describe(commands));
-        return output();
+        final Output output = attempt(commands);
+        assertEquals(exitCode, output.code(), () -> output + endsOfLogs());
+        return output.out();
     }
 
     /** Repeats the commands until their output contains the pattern. */
     void await(final String commands, final String pattern) {
-        assertTrue(
-                Await.until(
-                        Installation.LIMIT,
-                        Duration.ofMillis(500),
-                        () -> {
-                            attempt(commands);
-                            return Pattern.compile(pattern).matcher(output()).find();
-                        }),
-                () -> "no " + pattern + " from " + describe(commands));
+        final Pattern wanted = Pattern.compile(pattern);
+        final Output[] last = new Output[1];
+        Eventually.await(
+                Installation.LIMIT,
+                () -> pattern + " from " + last[0] + endsOfLogs(),
+                () -> LockSupport.parkNanos(500_000_000),
+                () -> {
+                    last[0] = attempt(commands);
+                    return wanted.matcher(last[0].out()).find();
+                });
     }
 
-    private String describe(final String commands) {
-        final String printed = output();
-        attempt("tail -n 20 /run/berth-*.log /var/log/berth-*.log");
-        return String.join("\n", commands, printed, output());
+    private String endsOfLogs() {
+        return attempt("tail -n 20 /run/berth-*.log /var/log/berth-*.log").out();
     }
 
-    private int attempt(final String commands) {
+    private Output attempt(final String commands) {
         return enter("--all", "cd; umask " + umask + "; " + commands);
     }
 
-    private int enter(final String namespaces, final String commands) {
-        final ProcessBuilder builder =
-                new ProcessBuilder("nsenter", "-t", "" + pid, namespaces, "sh", "-ec", commands)
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile());
-        final Map<String, String> environment = builder.environment();
-        environment.clear();
-        environment.put("HOME", "/tmp/home");
-        environment.put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin:" + System.getenv("PATH"));
-        environment.put("BERTH_JAVA_HOME", System.getProperty("java.home"));
-        environment.put("BERTH_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
-        try {
-            return builder.start()
-                    .onExit()
-                    .thenApply(Process::exitValue)
-                    .completeOnTimeout(-1, Installation.LIMIT.toSeconds(), TimeUnit.SECONDS)
-                    .join();
-        } catch (final IOException problem) {
-            throw new UncheckedIOException(problem);
-        }
+    private Output enter(final String namespaces, final String commands) {
+        return Program.of("nsenter -t", pid, namespaces, "sh", "-ec", commands)
+                .environment(Map::clear)
+                .variable("HOME", "/tmp/home")
+                .variable("PATH", "/usr/sbin:/usr/bin:/sbin:/bin:" + System.getenv("PATH"))
+                .variable("BERTH_JAVA_HOME", System.getProperty("java.home"))
+                .variable("BERTH_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
+                .mergingStreams()
+                .within(Installation.LIMIT)
+                .run();
     }
 
-    private String output() {
-        try {
-            return Files.readString(output);
-        } catch (final IOException problem) {
-            throw new UncheckedIOException(problem);
+    /**
+     * The host's file systems vanish with it, but a failed test keeps the logs of its directory.
+     */
+    private void saveLogs() throws IOException {
+        for (final String place : List.of("run", "var/log")) {
+            final File[] logs =
+                    new File("/proc/" + pid + "/root", place)
+                            .listFiles((parent, name) -> name.matches("berth-.*\\.log"));
+            for (final File log : logs == null ? new File[0] : logs) {
+                Files.copy(
+                        log.toPath(),
+                        directory.resolve(pid + "-" + log.getName()),
+                        REPLACE_EXISTING);
+            }
         }
     }
 
     @Override
     public void close() throws IOException {
-        holder.getOutputStream().close();
+        try {
+            if (holder.isAlive()) {
+                saveLogs();
+            }
+        } finally {
+            holder.getOutputStream().close();
+        }
         assertTrue(Await.until(Installation.LIMIT, () -> !holder.isAlive()), "the host still runs");
     }
 }
