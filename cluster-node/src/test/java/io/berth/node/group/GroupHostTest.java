@@ -9,6 +9,7 @@ import io.berth.cluster.CountingHeart;
 import io.berth.node.PlacementContext;
 import io.berth.node.TestClient;
 import io.berth.node.TestCluster;
+import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeOperations;
 import io.berth.node.member.NodeStatus;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
@@ -17,6 +18,7 @@ import io.berth.transport.ProcessClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,8 +36,13 @@ class GroupHostTest {
 
     private GroupHost launch(
             final TestCluster cell, final int node, final Runnable terminationHook) {
+        return launch(cell.configuration(node), terminationHook);
+    }
+
+    private GroupHost launch(
+            final NodeConfiguration configuration, final Runnable terminationHook) {
         return GroupHost.launch(
-                new PlacementContext(cell.configuration(node))
+                new PlacementContext(configuration)
                         .heartFactory(CountingHeart.factory(hearts::add))
                         .log(log::add)
                         .terminationHook(terminationHook));
@@ -212,14 +219,17 @@ class GroupHostTest {
     }
 
     @Test
-    void shouldElectANewLeaderWithinHalfASecondOfAGracefulClose(@TempDir final Path dir)
+    void shouldNotWaitForTheHeartbeatTimeoutAfterAGracefulClose(@TempDir final Path dir)
             throws Exception {
         final TestCluster cell = new TestCluster(dir, 3);
         final GroupHost[] nodes = new GroupHost[3];
         TestClient client = null;
         try {
             for (int i = 0; i < 3; i++) {
-                nodes[i] = launch(cell, i, () -> {});
+                // Even a busy host elects a leader long before this timeout.
+                final Properties properties = cell.properties(i);
+                properties.setProperty("berth.failover.heartbeat.timeout", "5s");
+                nodes[i] = launch(NodeConfiguration.load(cell.write(properties)), () -> {});
             }
             client = new TestClient(cell, clientDir(nodes[0]));
             client.queryStatusUntilAnswered();
@@ -237,7 +247,7 @@ class GroupHostTest {
             assertTrue(client.term > firstTerm);
             closer.join(20_000);
             assertFalse(closer.isAlive());
-            assertTrue(tookMs < 2_000, "took " + tookMs + " ms");
+            assertTrue(tookMs < 4_500, "took " + tookMs + " ms");
         } finally {
             if (client != null) {
                 client.close();
