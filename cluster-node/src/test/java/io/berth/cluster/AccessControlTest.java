@@ -17,7 +17,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
-class AccessControlTest implements EgressSessions {
+class AccessControlTest implements OpenSessions {
     @Test
     void shouldCountWhatAKeyDoesNotAllow() {
         final EgressPublisher publisher = EgressPublisher.over(this, null, null);
@@ -40,16 +40,6 @@ class AccessControlTest implements EgressSessions {
         }
 
         assertEquals(2, access.notAllowed());
-    }
-
-    @Override
-    public boolean isLeader() {
-        return true;
-    }
-
-    @Override
-    public boolean isOpen(final long sessionId) {
-        return true;
     }
 
     @Override

@@ -205,7 +205,7 @@ class AuditTest {
         return Arrays.copyOf(buffer.byteArray(), length);
     }
 
-    private static final class Follower implements EgressSessions, IngressFaults {
+    private static final class Follower implements OpenSessions, IngressFaults {
         private final AccessView view = new AccessView(Identity::generate);
         private final AccessControl access;
         private final IngressAdapter ingress;
@@ -271,11 +271,6 @@ class AuditTest {
         @Override
         public boolean isLeader() {
             return false;
-        }
-
-        @Override
-        public boolean isOpen(final long sessionId) {
-            return true;
         }
 
         @Override

@@ -58,15 +58,10 @@ class CallHolderTest {
         assertEquals(List.of(), said);
     }
 
-    private final class Sessions implements EgressSessions {
+    private final class Sessions implements OpenSessions {
         @Override
         public boolean isLeader() {
             return leader;
-        }
-
-        @Override
-        public boolean isOpen(final long sessionId) {
-            return true;
         }
 
         @Override

@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
-class ExplainerTest implements EgressSessions {
+class ExplainerTest implements OpenSessions {
     private static final long OPERATOR = 1;
     private static final long STRANGER = 2;
 
@@ -75,16 +75,6 @@ class ExplainerTest implements EgressSessions {
                 .tenant("acme")
                 .name("f");
         explainer.onExplain(session, buffer, 0);
-    }
-
-    @Override
-    public boolean isLeader() {
-        return true;
-    }
-
-    @Override
-    public boolean isOpen(final long sessionId) {
-        return true;
     }
 
     @Override

@@ -28,27 +28,10 @@ class FunctionProblemsTest {
     private static final long FUNCTION = 9;
 
     private final List<String> sent = new ArrayList<>();
-    private final EgressSessions sessions =
-            new EgressSessions() {
-                @Override
-                public boolean isLeader() {
-                    return true;
-                }
-
-                @Override
-                public boolean isOpen(final long sessionId) {
-                    return true;
-                }
-
-                @Override
-                public int offer(
-                        final long sessionId,
-                        final DirectBuffer buffer,
-                        final int offset,
-                        final int length) {
-                    sent.add(text(buffer, offset));
-                    return Outbox.SENT;
-                }
+    private final OpenSessions sessions =
+            (sessionId, buffer, offset, length) -> {
+                sent.add(text(buffer, offset));
+                return Outbox.SENT;
             };
     private final EgressPublisher publisher =
             new EgressPublisher(

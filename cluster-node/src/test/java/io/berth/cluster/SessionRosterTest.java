@@ -60,16 +60,7 @@ class SessionRosterTest {
         roster.onMessage(sessionId, message, 8, 56);
     }
 
-    private final class Sessions implements EgressSessions {
-        @Override
-        public boolean isLeader() {
-            return true;
-        }
-
-        @Override
-        public boolean isOpen(final long sessionId) {
-            return true;
-        }
+    private final class Sessions implements OpenSessions {
 
         @Override
         public int offer(

@@ -29,27 +29,10 @@ class StoragePolicyAdapterTest {
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
 
     private StoragePolicyAdapter adapter(final NodeStorage of) {
-        final EgressSessions sessions =
-                new EgressSessions() {
-                    @Override
-                    public boolean isLeader() {
-                        return true;
-                    }
-
-                    @Override
-                    public boolean isOpen(final long sessionId) {
-                        return true;
-                    }
-
-                    @Override
-                    public int offer(
-                            final long sessionId,
-                            final DirectBuffer buffer,
-                            final int offset,
-                            final int length) {
-                        said.add(copy(buffer, offset, length));
-                        return Outbox.SENT;
-                    }
+        final OpenSessions sessions =
+                (sessionId, buffer, offset, length) -> {
+                    said.add(copy(buffer, offset, length));
+                    return Outbox.SENT;
                 };
         final Outbox outbox = new Outbox(4, 4, sessions, () -> {});
         final EgressPublisher publisher =

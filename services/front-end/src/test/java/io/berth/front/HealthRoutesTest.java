@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
-import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -15,21 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HealthRoutesTest implements Monitored {
+class HealthRoutesTest implements Healthy {
     private volatile long nowNs;
     private volatile boolean hasLeader = true;
     private final HealthRoutes health = new HealthRoutes(this, () -> hasLeader, () -> nowNs);
     private Served served;
-
-    @Override
-    public String whyNotLive() {
-        return null;
-    }
-
-    @Override
-    public String whyNotReady() {
-        return null;
-    }
 
     @Override
     public void collect(final Samples samples) {}

@@ -4,11 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.protocol.EndReason;
-import io.berth.concurrent.TenantShares;
-import io.berth.front.http.Authenticator;
-import io.berth.front.http.Caller;
+import io.berth.front.http.HeaderAuthenticator;
 import io.berth.front.http.Peer;
-import io.berth.front.http.Request;
 import io.berth.routes.ApiKind;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
@@ -24,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AuthorizersTest implements Authenticator {
+class AuthorizersTest implements HeaderAuthenticator {
     private static final String ARN = "arn:aws:execute-api:us-east-1:000000000000:web/$default/";
     private static final String TOKEN = "Authorization: Bearer a";
 
@@ -38,16 +35,6 @@ class AuthorizersTest implements Authenticator {
     @AfterEach
     void end() {
         front.close();
-    }
-
-    @Override
-    public String admit(final Request request) {
-        return request.headers().get("Tenant", TenantShares.NO_TENANT);
-    }
-
-    @Override
-    public Caller identify(final Request request) {
-        return new Caller(request.header("Tenant"), "", request.headers().get("Authorization", ""));
     }
 
     private void protect(final PayloadFormat format, final Authorizer authorizer) {

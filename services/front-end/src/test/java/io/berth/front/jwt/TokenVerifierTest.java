@@ -20,8 +20,8 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.berth.errors.Errors;
+import io.berth.front.Healthy;
 import io.berth.metrics.MetricsServer;
-import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import io.berth.routes.Authorizer;
 import io.berth.routes.Issuers;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** When keys are fetched, and how long they serve. */
-class TokenVerifierTest implements Monitored {
+class TokenVerifierTest implements Healthy {
     private static RSAKey first;
     private static RSAKey second;
 
@@ -123,16 +123,6 @@ class TokenVerifierTest implements Monitored {
 
     private String metrics() {
         return new String(assertDoesNotThrow(() -> MetricsServer.scrape(this)), UTF_8);
-    }
-
-    @Override
-    public String whyNotLive() {
-        return null;
-    }
-
-    @Override
-    public String whyNotReady() {
-        return null;
     }
 
     @Override

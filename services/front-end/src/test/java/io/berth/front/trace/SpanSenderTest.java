@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.berth.front.Healthy;
 import io.berth.metrics.MetricsServer;
-import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import io.berth.testing.Eventually;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What collectors of each temper do to calls, metrics and the log. */
-class SpanSenderTest implements Monitored {
+class SpanSenderTest implements Healthy {
     private static final String SENT = "berth_front_spans_sent_total";
     private static final String FAILED =
             "berth_front_spans_dropped_total{reason=\"export-failed\"}";
@@ -149,16 +149,6 @@ class SpanSenderTest implements Monitored {
         respond(nextExport(), 200);
         closed.join();
         awaitMetric(SENT, SPANS_A_CALL);
-    }
-
-    @Override
-    public String whyNotLive() {
-        return null;
-    }
-
-    @Override
-    public String whyNotReady() {
-        return null;
     }
 
     @Override

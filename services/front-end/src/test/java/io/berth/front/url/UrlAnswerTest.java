@@ -42,13 +42,7 @@ class UrlAnswerTest implements Chunks {
     void shouldFindThePreludeWhereverItIsCutAndAnswerBeforeTheEnd() {
         for (int cut = 1; cut <= PRELUDE.length(); cut++) {
             parts.addAll(List.of(PRELUDE.substring(0, cut), PRELUDE.substring(cut) + "\0body"));
-            final Response answer =
-                    UrlAnswer.streamed(
-                                    Integration.FUNCTION_URL,
-                                    UrlAnswer.WITH_PRELUDE,
-                                    this,
-                                    reasons::add)
-                            .getNow(null);
+            final Response answer = streamedWithPrelude().getNow(null);
             assertEquals(202, answer.status());
             assertEquals(List.of("text/html"), answer.headers().getAll("Content-Type"));
             assertEquals(List.of("a", "b"), answer.headers().getAll("Set-Cookie"));
@@ -71,15 +65,7 @@ class UrlAnswerTest implements Chunks {
     @Test
     void shouldGiveUpAPreludeWithoutEnd() {
         parts.addAll(Collections.nCopies(5_000, "    "));
-        assertEquals(
-                502,
-                UrlAnswer.streamed(
-                                Integration.FUNCTION_URL,
-                                UrlAnswer.WITH_PRELUDE,
-                                this,
-                                reasons::add)
-                        .getNow(null)
-                        .status());
+        assertEquals(502, streamedWithPrelude().getNow(null).status());
         assertTrue(isAbandoned);
         assertTrue(reasons.get(0).contains("8 zero bytes"), reasons.toString());
     }
@@ -88,15 +74,7 @@ class UrlAnswerTest implements Chunks {
     void shouldSayThatAStreamEndedInItsPrelude() {
         parts.add("{");
         later.complete(null);
-        assertEquals(
-                502,
-                UrlAnswer.streamed(
-                                Integration.FUNCTION_URL,
-                                UrlAnswer.WITH_PRELUDE,
-                                this,
-                                reasons::add)
-                        .getNow(null)
-                        .status());
+        assertEquals(502, streamedWithPrelude().getNow(null).status());
         assertEquals(
                 List.of("the stream ended before its status and headers were complete"), reasons);
     }
@@ -149,5 +127,10 @@ class UrlAnswerTest implements Chunks {
                 502,
                 whole("{'body':" + "[".repeat(2_000) + "]".repeat(2_000) + ",'statusCode':200}")
                         .status());
+    }
+
+    private CompletableFuture<Response> streamedWithPrelude() {
+        return UrlAnswer.streamed(
+                Integration.FUNCTION_URL, UrlAnswer.WITH_PRELUDE, this, reasons::add);
     }
 }

@@ -12,12 +12,9 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.concurrent.TenantShares;
-import io.berth.front.http.Authenticator;
-import io.berth.front.http.Caller;
+import io.berth.front.http.HeaderAuthenticator;
 import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Peer;
-import io.berth.front.http.Request;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
 import io.berth.front.invoke.Streams;
@@ -40,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class UrlRoutesTest implements Invoker, Authenticator {
+class UrlRoutesTest implements Invoker, HeaderAuthenticator {
     private static final String URL =
             new FunctionUrl(new FunctionName("a shop", "", "f", "live"), "0".repeat(32)).path();
 
@@ -73,16 +70,6 @@ class UrlRoutesTest implements Invoker, Authenticator {
     @AfterEach
     void end() {
         served.close();
-    }
-
-    @Override
-    public String admit(final Request request) {
-        return request.headers().get("Tenant", TenantShares.NO_TENANT);
-    }
-
-    @Override
-    public Caller identify(final Request request) {
-        return new Caller(request.header("Tenant"), "", request.headers().get("Authorization", ""));
     }
 
     @Override
