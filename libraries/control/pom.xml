@@ -14,5 +14,6 @@
     <dependency><groupId>io.berth</groupId><artifactId>sbe-schemas</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

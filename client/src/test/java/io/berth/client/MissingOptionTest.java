@@ -1,9 +1,9 @@
 package io.berth.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,7 @@ class MissingOptionTest {
 
     @Test
     void shouldNameTheMissingJvmOptionInOneLine() throws Exception {
-        assertEquals(List.of(LINE, LINE, LINE), said(Program.class.getName()).lines().toList());
+        assertEquals(List.of(LINE, LINE, LINE), said(Connector.class.getName()).lines().toList());
     }
 
     @Test
@@ -34,28 +34,25 @@ class MissingOptionTest {
                         + " io.berth.client.BerthClient.connect(\""
                         + NOWHERE
                         + "\"); } }");
-        final String said = said(source.toString());
-        assertTrue(said.contains(LINE), said);
+        assertHas(said(source.toString()), LINE);
     }
 
     private static String said(final String program) throws Exception {
-        final Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty(
-                                        "surefire.test.class.path",
-                                        System.getProperty("java.class.path")),
-                                program)
-                        .redirectErrorStream(true)
-                        .start();
-        return new String(process.getInputStream().readAllBytes(), UTF_8);
+        // Program.java would add the option.
+        return Program.of(
+                        "",
+                        Path.of(System.getProperty("java.home"), "bin", "java"),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        Program.CLASS_PATH,
+                        program)
+                .run()
+                .text();
     }
 
     /** Tries each way to connect. */
-    static final class Program {
-        private Program() {}
+    static final class Connector {
+        private Connector() {}
 
         public static void main(final String[] args) {
             final List<Runnable> ways =

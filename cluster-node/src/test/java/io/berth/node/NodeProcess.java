@@ -1,11 +1,9 @@
 package io.berth.node;
 
-import io.berth.config.JdkAccess;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A node in a process of its own. */
@@ -15,18 +13,11 @@ public final class NodeProcess implements AutoCloseable {
     private final Path err;
 
     public NodeProcess(final TestCluster cell, final Path properties) throws IOException {
-        out = Files.createTempFile(cell.dir, "node", ".out");
-        err = Files.createTempFile(cell.dir, "node", ".err");
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add(JdkAccess.FLAG);
-        command.add("-Xlog:gc");
-        command.addAll(List.of("-Xmx200m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-        command.add(System.getProperty("java.class.path"));
-        command.add(BerthNode.class.getName());
-        command.add(properties.toString());
+        out = Files.createTempFile(cell.dir, "node", "-out.log");
+        err = Files.createTempFile(cell.dir, "node", "-err.log");
         process =
-                new ProcessBuilder(command)
+                Program.java("-Xlog:gc", "-Xmx200m", BerthNode.class.getName(), properties)
+                        .builder()
                         .redirectOutput(out.toFile())
                         .redirectError(err.toFile())
                         .start();

@@ -1,5 +1,6 @@
 package io.berth.node.repair;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,6 +25,7 @@ import io.berth.node.member.NodeOperations;
 import io.berth.node.member.NodeStartException;
 import io.berth.storage.DiskFaults;
 import io.berth.storage.DurableFiles;
+import io.berth.testing.Program;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.SyncFailedException;
@@ -88,8 +90,10 @@ class DiskFaultTest {
         final long before = sync.position();
 
         try (Closeable ignored = FaultyDisk.failSyncOf(nodeDir.resolve(SEGMENT))) {
-            assertSays(
-                    assertThrows(SyncFailedException.class, () -> sync.sync(before + 32)), SEGMENT);
+            assertHas(
+                    assertThrows(SyncFailedException.class, () -> sync.sync(before + 32))
+                            .getMessage(),
+                    SEGMENT);
         }
 
         assertThrows(SyncFailedException.class, () -> sync.sync(before + 32));
@@ -100,8 +104,9 @@ class DiskFaultTest {
     void shouldReportTheFailedSyncOfAnyFileAsSuch() throws IOException {
         final Path file = Files.createFile(dir.resolve("list"));
         try (Closeable ignored = FaultyDisk.failSyncOf(file)) {
-            assertSays(
-                    assertThrows(SyncFailedException.class, () -> DurableFiles.sync(file)),
+            assertHas(
+                    assertThrows(SyncFailedException.class, () -> DurableFiles.sync(file))
+                            .getMessage(),
                     file.toString());
         }
     }
@@ -113,7 +118,7 @@ class DiskFaultTest {
         final LogSync sync = LogSync.open(nodeDir);
         Files.createDirectory(nodeDir.resolve(MARK));
 
-        assertSays(assertThrows(IOException.class, () -> sync.sync(64)), MARK);
+        assertHas(assertThrows(IOException.class, () -> sync.sync(64)).getMessage(), MARK);
 
         assertEquals(0, sync.position());
         assertTrue(sync.hasNewEntries());
@@ -160,7 +165,7 @@ class DiskFaultTest {
             disk.fill();
 
             new Scrub(nodeDir, () -> {}).run();
-            assertSays(refusedStart(), TERMS, "make room");
+            assertHas(refusedStart().getMessage(), TERMS, "make room");
 
             assertNull(NodeRepair.reason(nodeDir));
             disk.makeRoom();
@@ -187,7 +192,7 @@ class DiskFaultTest {
             Files.delete(nodeDir.resolve(MARK));
             disk.fill();
 
-            assertSays(refusedStart(), MARK, "make room");
+            assertHas(refusedStart().getMessage(), MARK, "make room");
 
             disk.makeRoom();
             assertTrue(NodeRepair.recover(member, log::add));
@@ -205,7 +210,7 @@ class DiskFaultTest {
             new NodeRepair(context()).request("its state differs");
 
             for (int start = 0; start < 2; start++) {
-                assertSays(refusedStart(), "make room", NodeRepair.SET_ASIDE);
+                assertHas(refusedStart().getMessage(), "make room", NodeRepair.SET_ASIDE);
                 assertEquals("its data is damaged", NodeRepair.reason(nodeDir));
                 assertArrayEquals(
                         segment,
@@ -220,7 +225,7 @@ class DiskFaultTest {
         new NodeRepair(context()).request("its state differs");
         Files.createFile(nodeDir.resolve(NodeRepair.SET_ASIDE));
 
-        assertSays(refusedStart(), NodeRepair.SET_ASIDE, "check the file");
+        assertHas(refusedStart().getMessage(), NodeRepair.SET_ASIDE, "check the file");
 
         assertTrue(Membership.hasData(nodeDir));
     }
@@ -247,7 +252,7 @@ class DiskFaultTest {
                                                         > TimeUnit.SECONDS.toNanos(30);
                                             }));
 
-            assertSays(refusal, nodeDir.toString(), "make room");
+            assertHas(refusal.getMessage(), nodeDir.toString(), "make room");
             assertFalse(Membership.hasData(nodeDir));
         }
     }
@@ -258,7 +263,7 @@ class DiskFaultTest {
             final Path file = Files.writeString(nodeDir.resolve("keys"), "the only copy");
             // A container gets its settings as a mount of their own, which is written in place.
             final Path mounted = Files.createFile(dir.resolve("mounted"));
-            assertTrue(FaultyDisk.run("mount", "--bind", file.toString(), mounted.toString()));
+            Program.of("mount --bind", file, mounted).ok();
             try {
                 disk.fill();
                 for (final Path name : List.of(file, mounted)) {
@@ -268,7 +273,7 @@ class DiskFaultTest {
                                     () -> DurableFiles.write(name, new byte[100_000]));
 
                     assertTrue(DiskFaults.isFull(failure), failure::toString);
-                    assertSays(failure, name.toString());
+                    assertHas(failure.getMessage(), name.toString());
                     assertEquals("the only copy", Files.readString(file));
                 }
                 for (final String text : List.of("a longer text than before", "short")) {
@@ -276,7 +281,7 @@ class DiskFaultTest {
                     assertEquals(List.of(text), Files.readAllLines(file));
                 }
             } finally {
-                FaultyDisk.run("umount", mounted.toString());
+                Program.of("umount", mounted).run();
             }
         }
     }
@@ -307,11 +312,5 @@ class DiskFaultTest {
             }
         }
         Recovery.run(nodeDir, false, log::add);
-    }
-
-    private static void assertSays(final Exception failure, final String... words) {
-        for (final String word : words) {
-            assertTrue(failure.getMessage().contains(word), failure::toString);
-        }
     }
 }

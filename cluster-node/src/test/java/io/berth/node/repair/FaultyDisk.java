@@ -1,9 +1,9 @@
 package io.berth.node.repair;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +20,7 @@ final class FaultyDisk implements AutoCloseable {
     FaultyDisk(final Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
         assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=16m", "test", directory.toString()),
+                Program.of("mount -t tmpfs -o size=16m test", directory).run().code() == 0,
                 "this user cannot mount a file system");
     }
 
@@ -37,7 +37,7 @@ final class FaultyDisk implements AutoCloseable {
     /** Puts a named pipe, which cannot be synced, in the place of a file until it is closed. */
     static Closeable failSyncOf(final Path file) throws IOException {
         final Path kept = Files.move(file, file.resolveSibling("kept"));
-        assertTrue(run("mkfifo", file.toString()));
+        Program.of("mkfifo", file).ok();
         // Without a writer, opening the pipe would block.
         final RandomAccessFile writer = new RandomAccessFile(file.toFile(), "rw");
         return () -> {
@@ -46,12 +46,8 @@ final class FaultyDisk implements AutoCloseable {
         };
     }
 
-    static boolean run(final String... command) throws IOException {
-        return new ProcessBuilder(command).start().onExit().join().exitValue() == 0;
-    }
-
     @Override
-    public void close() throws IOException {
-        assertTrue(run("umount", "--lazy", directory.toString()));
+    public void close() {
+        Program.of("umount --lazy", directory).ok();
     }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.berth.code.Archive;
 import io.berth.storage.Sha256;
 import io.berth.templates.BuildSettings;
+import io.berth.testing.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -155,14 +155,12 @@ final class Project implements BuildProgress {
     String runIn(final Path directory, final String... command) throws Exception {
         final List<String> words = new ArrayList<>(List.of(command));
         words.set(0, host.find(command[0]).orElse(directory.resolve(command[0])).toString());
-        final ProcessBuilder builder =
-                new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
-        builder.environment().putAll(environment);
-        final Process process = builder.start();
-        final String output =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), output);
-        return output.strip();
+        return Program.of("", words)
+                .in(directory)
+                .environment(variables -> variables.putAll(environment))
+                .mergingStreams()
+                .ok()
+                .strip();
     }
 
     long builds() {

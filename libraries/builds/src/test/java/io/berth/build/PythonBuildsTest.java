@@ -7,13 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.code.Archive;
 import io.berth.code.RuntimeLabels;
+import io.berth.testing.Zip;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,14 +52,9 @@ class PythonBuildsTest {
                         "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: " + tag + '\n',
                         info + "RECORD",
                         name + "/__init__.py,,\n" + info + "RECORD,,\n");
-        try (ZipOutputStream zip =
-                new ZipOutputStream(
-                        Files.newOutputStream(wheels.resolve(name + "-1.0-" + tag + ".whl")))) {
-            for (final Map.Entry<String, String> file : files.entrySet()) {
-                zip.putNextEntry(new ZipEntry(file.getKey()));
-                zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
-            }
-        }
+        final Zip zip = new Zip();
+        files.forEach(zip::add);
+        zip.writeTo(wheels.resolve(name + "-1.0-" + tag + ".whl"));
     }
 
     private String nativeOf(final Archive archive, final String directory) throws Exception {

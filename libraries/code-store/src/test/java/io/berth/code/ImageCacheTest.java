@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.storage.Sha256;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,17 +191,7 @@ class ImageCacheTest {
     void shouldLeaveAFullDiskAsItWas() throws Exception {
         final Path disk = Files.createDirectory(dir.resolve("disk"));
         assumeTrue(
-                new ProcessBuilder(
-                                        "mount",
-                                        "-t",
-                                        "tmpfs",
-                                        "-o",
-                                        "size=1m,nr_inodes=100",
-                                        "tmpfs",
-                                        disk.toString())
-                                .start()
-                                .waitFor()
-                        == 0,
+                Program.of("mount -t tmpfs -o size=1m,nr_inodes=100 tmpfs", disk).run().code() == 0,
                 "mounting needs root");
         try {
             cache = new CodeCache(disk.resolve("code"), 0, 1 << 30, nodes);
@@ -215,7 +206,7 @@ class ImageCacheTest {
             assertEquals(free, disk.toFile().getUsableSpace());
             assertEquals("x", Files.readString(running.resolve("a")));
         } finally {
-            new ProcessBuilder("umount", disk.toString()).start().waitFor();
+            Program.of("umount", disk).run();
         }
     }
 }

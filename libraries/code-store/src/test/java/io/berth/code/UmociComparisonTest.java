@@ -4,8 +4,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class UmociComparisonTest {
 
     @Test
     void shouldUnpackRandomLayersAsUmociDoes() throws Exception {
-        assumeTrue(run(dir, "command -v umoci"), "umoci is not installed");
+        Program.require("umoci");
         int compared = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             compared += compare(seed, Files.createDirectory(dir.resolve("seed-" + seed))) ? 1 : 0;
@@ -136,12 +136,6 @@ class UmociComparisonTest {
     }
 
     private static boolean run(final Path directory, final String script) throws Exception {
-        return new ProcessBuilder("sh", "-ec", script)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor()
-                == 0;
+        return Program.of("sh -ec", script).in(directory).run().code() == 0;
     }
 }

@@ -8,13 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
+import io.berth.testing.Http;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -119,18 +117,8 @@ class MetricsServerTest implements Monitored {
     }
 
     private String ask(final String method, final String path) throws IOException {
-        final HttpURLConnection http =
-                (HttpURLConnection)
-                        URI.create("http://127.0.0.1:" + server.port() + path)
-                                .toURL()
-                                .openConnection(java.net.Proxy.NO_PROXY);
-        http.setRequestMethod(method);
-        http.setReadTimeout(30_000);
-        try (InputStream in =
-                http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
-            return http.getResponseCode()
-                    + " "
-                    + new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        final HttpResponse<String> response =
+                Http.request(method, "http://127.0.0.1:" + server.port() + path, "").send();
+        return response.statusCode() + " " + response.body();
     }
 }

@@ -1,15 +1,15 @@
 package io.berth.image;
 
 import static io.berth.image.SampleImage.assertRefused;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.json.Json;
 import io.berth.storage.Sha256;
-import io.berth.testing.HostPrograms;
+import io.berth.testing.Program;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -93,17 +93,17 @@ class ImageArchiveTest {
                 Files.write(
                         dir.resolve("image.tgz"),
                         gzip(SampleImage.tar(Map.of("large", new byte[2 << 20]))));
-        HostPrograms.run(dir, "mount -t tmpfs -o size=1m tmpfs", disk);
+        Program.of("mount -t tmpfs -o size=1m tmpfs", disk).ok();
         try {
             final String message =
                     assertThrows(
                                     IOException.class,
                                     () -> new TarFiles(archive, Map.of("TMPDIR", disk.toString())))
                             .getMessage();
-            assertTrue(message.contains(disk + " (No space left on device): set TMPDIR"), message);
+            assertHas(message, disk + " (No space left on device): set TMPDIR");
             assertEquals(1 << 20, disk.toFile().getUsableSpace());
         } finally {
-            HostPrograms.run(dir, "umount", disk);
+            Program.of("umount", disk).ok();
         }
     }
 

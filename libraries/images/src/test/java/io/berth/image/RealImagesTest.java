@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.ImageLayer;
 import io.berth.code.StoredImage;
-import io.berth.testing.HostPrograms;
 import io.berth.testing.LoopbackRegistry;
+import io.berth.testing.Program;
 import io.berth.testing.TestImages;
 import io.berth.tls.ExtraAuthorities;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class RealImagesTest {
     @ValueSource(strings = {"oci-archive", "docker-archive"})
     void shouldReadAnArchive(final String format) throws IOException {
         final String archive = format + ":" + dir.resolve(format) + ":app:1";
-        HostPrograms.run(dir, "skopeo --insecure-policy copy", "oci:" + layout, archive);
+        Program.of("skopeo --insecure-policy copy", "oci:" + layout, archive).in(dir).ok();
         assertEquals(contentOf(expected), contentOf(store(UserImages.resolve(archive, ""))));
     }
 

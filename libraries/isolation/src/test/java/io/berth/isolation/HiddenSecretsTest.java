@@ -1,9 +1,9 @@
 package io.berth.isolation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.config.ProcessProperties;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +47,7 @@ class HiddenSecretsTest {
 
             assertEquals("visible " + MARK, Scripts.nextLine(guest.output()));
             assertEquals(List.of(), Scripts.processesWith(MARK));
-            final Process grep =
-                    new ProcessBuilder("grep", "-rlsF", MARK, prefix.toString()).start();
-            assertEquals("", new String(grep.getInputStream().readAllBytes(), UTF_8));
+            assertEquals("", Program.of("grep -rlsF", MARK, prefix).run().out());
         }
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.berth.testing.Eventually;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -122,10 +124,10 @@ class DatagramReceiverTest {
         sent.clear();
         final ByteBuffer small = ByteBuffer.allocateDirect(Long.BYTES);
         senders.get(0).send(sent, to);
-        final long startNs = System.nanoTime();
-        while (receiver.receive(small) == null && System.nanoTime() - startNs < LIMIT_NS) {
-            Thread.onSpinWait();
-        }
+        Eventually.await(
+                Duration.ofNanos(LIMIT_NS),
+                () -> "a datagram",
+                () -> receiver.receive(small) != null);
         assertEquals(Long.BYTES, small.position());
     }
 

@@ -1,6 +1,5 @@
 package io.berth.transport;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,8 +171,7 @@ class DriverDirectoryTest {
             throws Exception {
         try (DriverDirectory taken = take()) {
             taken.launch(smallContext().threadingMode(mode), 0);
-            final Process du = new ProcessBuilder("du", "-sk", directory.toString()).start();
-            final String kilobytes = new String(du.getInputStream().readAllBytes(), US_ASCII);
+            final String kilobytes = Program.of("du -sk", directory).run().out();
             assertTrue(Integer.parseInt(kilobytes.split("\\s")[0]) < 7_800, kilobytes);
         }
     }

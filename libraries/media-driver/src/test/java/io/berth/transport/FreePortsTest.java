@@ -1,12 +1,11 @@
 package io.berth.transport;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -34,29 +33,9 @@ class FreePortsTest {
     }
 
     @Test
-    void shouldGiveOtherPortsToAnotherProcess() throws IOException, InterruptedException {
+    void shouldGiveOtherPortsToAnotherProcess() throws IOException {
         final int own = new FreePorts().next();
-        final Process process =
-                new ProcessBuilder(
-                                ProcessHandle.current().info().command().orElseThrow(),
-                                "-cp",
-                                FreePorts.class
-                                                .getProtectionDomain()
-                                                .getCodeSource()
-                                                .getLocation()
-                                                .getPath()
-                                        + File.pathSeparator
-                                        + FreePortsTest.class
-                                                .getProtectionDomain()
-                                                .getCodeSource()
-                                                .getLocation()
-                                                .getPath(),
-                                OtherProcess.class.getName())
-                        .redirectErrorStream(true)
-                        .start();
-        final String others = new String(process.getInputStream().readAllBytes(), US_ASCII);
-
-        assertEquals(0, process.waitFor(), others);
+        final String others = Program.java(OtherProcess.class.getName()).mergingStreams().ok();
         assertTrue(
                 others.lines()
                         .mapToInt(Integer::parseInt)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.testing.Program;
 import io.berth.worker.history.History;
 import io.berth.worker.history.HistoryDirectory;
 import io.berth.worker.history.HistoryException;
@@ -141,16 +142,8 @@ class HistoryWriterTest {
     @Test
     void shouldKeepWhatAKilledProcessTold() throws Exception {
         final Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "--add-opens",
-                                "java.base/jdk.internal.misc=ALL-UNNAMED",
-                                "-Xshare:auto",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                TellingProcess.class.getName(),
-                                dir.toString())
+                Program.java(TellingProcess.class.getName(), dir)
+                        .builder()
                         .redirectErrorStream(true)
                         .start();
         final StringBuilder heard = new StringBuilder();

@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.testing.Output;
+import io.berth.testing.Program;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,32 +139,11 @@ class WorkerStartTest {
      * with its settings.
      */
     private String run(final int code, final String... arguments) throws Exception {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        for (final String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-            if (flag.startsWith("--add-opens")) {
-                command.add(flag);
-            }
-        }
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp"));
-        command.add(System.getProperty("java.class.path"));
-        command.add(BerthWorker.class.getName());
-        command.addAll(List.of(arguments));
-        final Path said = directory.resolve("said");
-        final Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(said.toFile())
-                        .start();
-        try {
-            assertTrue(process.waitFor(60, TimeUnit.SECONDS), "it does not end");
-        } finally {
-            process.destroyForcibly();
-        }
-        final List<String> lines = new ArrayList<>(Files.readAllLines(said));
+        final Output output = Program.java(BerthWorker.class.getName(), arguments).run();
+        final List<String> lines = new ArrayList<>(output.text().lines().toList());
         lines.removeIf(line -> line.contains(" berth worker: settings from "));
         assertEquals(1, lines.size(), lines::toString);
-        assertEquals(code, process.exitValue(), lines::toString);
+        output.exits(code);
         final String line = lines.get(0);
         final Matcher dated = DATED.matcher(line);
         assertTrue(dated.matches() || line.startsWith("usage: "), line);

@@ -1,10 +1,10 @@
 package io.berth.events.sources;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.events.Broker;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -61,22 +61,12 @@ class KafkaPortTest {
     void shouldRefuseHttpInsideTls(@TempDir final Path directory) throws Exception {
         final Path file = directory.resolve("server.p12");
         final String password = "password";
-        assertEquals(
-                0,
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                        .toString(),
-                                "-genkeypair",
-                                "-keyalg",
-                                "EC",
-                                "-dname",
-                                "CN=test",
-                                "-storepass",
-                                password,
-                                "-keystore",
-                                file.toString())
-                        .start()
-                        .waitFor());
+        Program.of(
+                        "",
+                        Path.of(System.getProperty("java.home"), "bin", "keytool"),
+                        "-genkeypair -keyalg EC -dname CN=test".split(" "),
+                        List.of("-storepass", password, "-keystore", file))
+                .ok();
         final KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(
                 KeyStore.getInstance(file.toFile(), password.toCharArray()),

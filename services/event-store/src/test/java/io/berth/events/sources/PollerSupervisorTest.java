@@ -1,7 +1,5 @@
 package io.berth.events.sources;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.berth.control.FunctionCapacity;
 import io.berth.events.Broker;
 import io.berth.events.Mapping;
@@ -10,6 +8,7 @@ import io.berth.events.Target;
 import io.berth.events.state.Command;
 import io.berth.events.state.RunResult;
 import io.berth.testing.Eventually;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,11 +76,7 @@ class PollerSupervisorTest implements BatchTarget {
     @CsvSource({"KILL, exited with code 137", "STOP, stopped responding"})
     void shouldReplaceAProcessThatDiesOrStalls(final String signal, final String cause)
             throws Exception {
-        assertEquals(
-                0,
-                new ProcessBuilder("sh", "-c", "kill -" + signal + ' ' + processes().get(0).pid())
-                        .start()
-                        .waitFor());
+        Program.of("sh -c", "kill -" + signal + ' ' + processes().get(0).pid()).ok();
 
         await(() -> log.contains("warning: a poller process " + cause));
         awaitMoreCalls();

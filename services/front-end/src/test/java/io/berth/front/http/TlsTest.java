@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.client.InvokeOptions;
 import io.berth.client.warmup.WarmUpSettings;
@@ -26,6 +25,7 @@ import io.berth.front.warmup.FrontCallPath;
 import io.berth.image.RegistrySettings;
 import io.berth.metrics.MetricsServer;
 import io.berth.testing.Eventually;
+import io.berth.testing.Program;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +66,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @Tag("long")
 class TlsTest {
-    private static final String OPENSSL = "/usr/bin/openssl";
+
     private static final String ASK = request("GET /base", "", "Host: localhost");
     private static final String SECURE = "200 https://localhost";
     private static final String KEY_LINE = "KEY = shop/a-secret-of-this-test\n";
@@ -79,7 +79,7 @@ class TlsTest {
 
     @BeforeAll
     static void makeFiles() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of(OPENSSL)), "openssl is not installed");
+        Program.require("openssl");
         openssl("genpkey -algorithm RSA -out rsa.key");
         openssl("rsa -in rsa.key -traditional -out pkcs1.key");
         openssl("ecparam -name prime256v1 -genkey -out sec1.key");
@@ -103,14 +103,8 @@ class TlsTest {
                         .formatted(name, days, hosts));
     }
 
-    private static void openssl(final String arguments) throws Exception {
-        final Process process =
-                new ProcessBuilder((OPENSSL + " " + arguments).split(" "))
-                        .directory(made.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, process.waitFor(), output);
+    private static void openssl(final String arguments) {
+        Program.of("openssl " + arguments).in(made).ok();
     }
 
     private static String text(final String name) throws IOException {

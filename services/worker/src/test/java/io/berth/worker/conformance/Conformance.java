@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -201,7 +202,7 @@ abstract class Conformance {
                     name.startsWith("/") ? Path.of(root + name) : code.resolve(name),
                     file.getValue());
         }
-        final Path output = root.resolve("output");
+        final Path output = root.resolve("output.log");
         try (RecordingApi api = new RecordingApi(each.calls, output.toFile()::length)) {
             final ProcessBuilder builder =
                     new ProcessBuilder(command)
@@ -220,10 +221,7 @@ abstract class Conformance {
                 return new Transcript(root.toString(), this::normalise)
                         .of(api, Files.readAllBytes(output), each.isConcurrent(), end);
             } finally {
-                final List<ProcessHandle> children = process.descendants().toList();
-                process.destroyForcibly();
-                children.forEach(ProcessHandle::destroyForcibly);
-                process.onExit().join();
+                Program.kill(process);
             }
         }
     }

@@ -1,15 +1,12 @@
 package io.berth.worker.conformance;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.nio.file.Files;
+import io.berth.testing.Program;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -35,10 +32,7 @@ class NodeConformanceTest extends Conformance {
 
     @Override
     void prepare(final Path bootstrap) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":"))
-                        .anyMatch(entry -> Files.isExecutable(Path.of(entry, "node"))),
-                "node is not installed");
+        Program.require("node");
     }
 
     @Override

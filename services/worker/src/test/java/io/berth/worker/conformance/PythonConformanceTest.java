@@ -1,11 +1,8 @@
 package io.berth.worker.conformance;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import java.io.IOException;
+import io.berth.testing.Program;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,18 +42,8 @@ class PythonConformanceTest extends Conformance {
 
     @Override
     void prepare(final Path bootstrap) throws Exception {
-        final Process process;
-        try {
-            process =
-                    new ProcessBuilder("python3", "-IS", "-c", PREPARE, bootstrap.toString())
-                            .redirectErrorStream(true)
-                            .start();
-        } catch (final IOException missing) {
-            abort("python3 is not installed");
-            return;
-        }
-        python = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-        assertEquals(0, process.waitFor(), python);
+        Program.require("python3");
+        python = Program.of("python3 -IS -c", PREPARE, bootstrap).mergingStreams().ok().strip();
         assumeFalse(python.isEmpty(), "the cases need Python 3.11 or newer");
     }
 

@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import static io.berth.worker.process.HostDriver.assertHas;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.code.FunctionRuntime;

@@ -1,7 +1,7 @@
 package io.berth.worker.process;
 
+import static io.berth.testing.Texts.assertHas;
 import static io.berth.worker.process.HostDriver.TAIL;
-import static io.berth.worker.process.HostDriver.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -87,9 +87,11 @@ class ExtensionApiTest extends PlayedSandbox {
         final Call call = box.started().call(0, "event", TAIL);
         final String traceId = read(runtime).replaceFirst("(?s).*Trace-Id: (\\S+).*", "$1");
         final String event = read(agent);
-        assertHas(event, "\"eventType\":\"INVOKE\"");
-        assertHas(event, "\"requestId\":\"the-id\",\"invokedFunctionArn\":\"arn:aws:lambda:");
-        assertHas(event, "\"tracing\":{\"type\":\"X-Amzn-Trace-Id\",\"value\":\"" + traceId + '"');
+        assertHas(
+                event,
+                "\"eventType\":\"INVOKE\"",
+                "\"requestId\":\"the-id\",\"invokedFunctionArn\":\"arn:aws:lambda:",
+                "\"tracing\":{\"type\":\"X-Amzn-Trace-Id\",\"value\":\"" + traceId + '"');
 
         ask(runtime, post(RESPONSE, "", "1") + NEXT);
         assertTrue(call.isAnswered);

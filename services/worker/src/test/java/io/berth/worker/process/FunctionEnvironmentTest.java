@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import static io.berth.worker.process.HostDriver.assertHas;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -238,8 +238,7 @@ class FunctionEnvironmentTest extends RealProcesses {
                                 SandboxOptions.DEFAULTS)
                         .problem();
 
-        assertHas(problem.text(), "AWS_LAMBDA_EXEC_WRAPPER names " + wrapper);
-        assertHas(problem.text(), reason);
+        assertHas(problem.text(), "AWS_LAMBDA_EXEC_WRAPPER names " + wrapper, reason);
         assertTrue(problem.isFinal());
     }
 

@@ -100,10 +100,6 @@ final class HostDriver implements SandboxListener {
         }
     }
 
-    static void assertHas(final String text, final String part) {
-        assertTrue(text.contains(part), () -> "no '" + part + "' in: " + text);
-    }
-
     @Override
     public void onSandboxStarted(final long nowNs, final long id) {
         boxes.get(id).state = "started";

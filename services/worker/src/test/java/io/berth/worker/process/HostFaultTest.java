@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import static io.berth.worker.process.HostDriver.assertHas;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -69,8 +69,7 @@ class HostFaultTest extends RealProcesses {
         shell("cd \"$0\"; " + damage);
 
         final StartProblem problem = startEcho("").problem();
-        assertHas(problem.text(), "the worker cannot write to " + sandboxes);
-        assertHas(problem.text(), cause);
+        assertHas(problem.text(), "the worker cannot write to " + sandboxes, cause);
         assertFalse(problem.isFinal());
         assertHas(processes.fault(), cause);
 

@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import static io.berth.worker.process.HostDriver.assertHas;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,6 +13,7 @@ import io.berth.code.Manifest;
 import io.berth.code.StoredImage;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.storage.Sha256;
+import io.berth.testing.Program;
 import io.berth.worker.process.HostDriver.Box;
 import io.berth.worker.runtime.RuntimeSettings;
 import java.io.ByteArrayInputStream;
@@ -64,12 +65,7 @@ class ImageSandboxTest extends RealProcesses {
                 settings.runtimes().offers().containsKey(FunctionRuntime.IMAGE),
                 "bubblewrap or busybox-static is not installed");
         assumeTrue(processes.launcher().givesOwnPorts(), "user namespaces are not allowed");
-        assertEquals(
-                0,
-                new ProcessBuilder("sh", "-ec", BUILD)
-                        .directory(directory.toFile())
-                        .start()
-                        .waitFor());
+        Program.of("sh -ec", BUILD).in(directory).ok();
         final byte[] layer = Files.readAllBytes(directory.resolve("layer"));
         final ImageUpload upload =
                 new ImageUpload((digest, file) -> Files.copy(file, directory.resolve(digest)));

@@ -1,10 +1,8 @@
 package io.berth.worker.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.berth.worker.runtime.HostPrograms;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,13 +61,11 @@ class OldestPythonTest {
     }
 
     private static List<String> tooNewIn(final Path directory) throws IOException {
-        assumeFalse(HostPrograms.onPath("python3").isEmpty(), "python3 is not installed");
-        final Process process =
-                new ProcessBuilder("python3", "-IS", "-c", CHECK, directory.toString())
-                        .redirectErrorStream(true)
-                        .start();
-        final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, process.onExit().join().exitValue(), output);
-        return output.lines().toList();
+        Program.require("python3");
+        return Program.of("python3 -IS -c", CHECK, directory)
+                .mergingStreams()
+                .ok()
+                .lines()
+                .toList();
     }
 }

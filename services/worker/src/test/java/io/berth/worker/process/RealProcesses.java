@@ -16,6 +16,7 @@ import io.berth.config.ProcessProperties;
 import io.berth.isolation.GuestSpec;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.storage.Sha256;
+import io.berth.testing.Zip;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
 import io.berth.worker.logs.FunctionLogs;
@@ -23,7 +24,6 @@ import io.berth.worker.process.HostDriver.Box;
 import io.berth.worker.runtime.HandlerBootstrap;
 import io.berth.worker.runtime.Interpreter;
 import io.berth.worker.runtime.Offer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -31,8 +31,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -241,14 +239,9 @@ abstract class RealProcesses implements CodeSource {
     }
 
     static byte[] zip(final Map<String, byte[]> files) throws IOException {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (final Map.Entry<String, byte[]> file : files.entrySet()) {
-                zip.putNextEntry(new ZipEntry(file.getKey()));
-                zip.write(file.getValue());
-            }
-        }
-        return bytes.toByteArray();
+        final Zip zip = new Zip();
+        files.forEach(zip::add);
+        return zip.bytes();
     }
 
     /** The Java probe behind its bootstrap, without a sandbox. */

@@ -1,7 +1,7 @@
 package io.berth.worker.process;
 
+import static io.berth.testing.Texts.assertHas;
 import static io.berth.worker.process.HostDriver.TAIL;
-import static io.berth.worker.process.HostDriver.assertHas;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import static io.berth.worker.process.HostDriver.assertHas;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.berth.code.FunctionRuntime;

@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import static io.berth.worker.process.HostDriver.assertHas;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -51,8 +51,10 @@ class TelemetryApiTest extends PlayedSandbox {
         final List<JsonNode> records = new ArrayList<>();
         for (String request = read(listener); !request.isEmpty(); request = ask(listener, OK)) {
             final String body = request.substring(request.indexOf("\r\n\r\n") + 4);
-            assertHas(request, "POST /in?a=b HTTP/1.1\r\nHost: sandbox.localdomain:4243\r\n");
-            assertHas(request, "Content-Length: " + body.length() + "\r\n");
+            assertHas(
+                    request,
+                    "POST /in?a=b HTTP/1.1\r\nHost: sandbox.localdomain:4243\r\n",
+                    "Content-Length: " + body.length() + "\r\n");
             json(body).forEach(records::add);
         }
         return records;
@@ -133,8 +135,7 @@ class TelemetryApiTest extends PlayedSandbox {
     void shouldRefuseAnInvalidSubscriptionAndConnectNowhere(final String fields) {
         startAgent();
         final String answer = subscribe(TELEMETRY, "'types':['platform']," + fields);
-        assertHas(answer, " 400 ");
-        assertHas(answer, "Telemetry.ValidationError");
+        assertHas(answer, " 400 ", "Telemetry.ValidationError");
         pass(2_000);
         assertEquals(List.of(), actions);
     }
@@ -211,8 +212,7 @@ class TelemetryApiTest extends PlayedSandbox {
         elapse(1_100);
 
         final String types = types(receive());
-        assertHas(types, "logsDropped");
-        assertHas(types, "function runtimeDone report");
+        assertHas(types, "logsDropped", "function runtimeDone report");
         assertEquals(free, telemetryBytes.availablePermits());
     }
 

@@ -1,6 +1,6 @@
 package io.berth.worker.process;
 
-import static io.berth.worker.process.HostDriver.assertHas;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

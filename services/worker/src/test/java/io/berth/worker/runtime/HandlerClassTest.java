@@ -3,11 +3,10 @@ package io.berth.worker.runtime;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.testing.Zip;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,9 +16,7 @@ class HandlerClassTest {
             throws IOException {
         Files.createFile(Files.createDirectory(code.resolve("a")).resolve("Plain.class"));
         final Path jar = Files.createDirectory(code.resolve("lib")).resolve("app.jar");
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
-            zip.putNextEntry(new ZipEntry("a/Packed.class"));
-        }
+        Zip.of("a/Packed.class", "").writeTo(jar);
         assertFalse(HandlerClass.isMissing(code, "a.Plain"));
         assertFalse(HandlerClass.isMissing(code, "a.Packed"));
         assertTrue(HandlerClass.isMissing(code, "a.Other"));

@@ -1,10 +1,10 @@
 package io.berth.worker.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.testing.Eventually;
+import io.berth.testing.Program;
 import io.berth.worker.protocol.Peers;
 import io.berth.worker.protocol.SandboxListener;
 import java.nio.charset.StandardCharsets;
@@ -36,33 +36,18 @@ class ExitingFunctionTest {
     @Test
     void shouldEndTheRunAndNameTheFunctionThatEndsTheProcess() throws Exception {
         JarMaker.jar(directory, "Exits", SOURCE);
-        final Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "--add-opens",
-                                "java.base/jdk.internal.misc=ALL-UNNAMED",
-                                "-cp",
-                                System.getProperty(
-                                        "surefire.test.class.path",
-                                        System.getProperty("java.class.path")),
-                                Host.class.getName(),
-                                directory.toString())
-                        .redirectErrorStream(true)
-                        .start();
-        try {
-            final String output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertTrue(process.waitFor(60, TimeUnit.SECONDS));
-            assertEquals(
-                    List.of(
-                            "function exits called System.exit, which stops this worker",
-                            "10 false the function called System.exit, which ended its worker",
-                            "stopped"),
-                    output.lines().toList());
-            assertEquals(Host.CODE, process.exitValue());
-        } finally {
-            process.destroyForcibly();
-        }
+        assertEquals(
+                List.of(
+                        "function exits called System.exit, which stops this worker",
+                        "10 false the function called System.exit, which ended its worker",
+                        "stopped"),
+                Program.java(Host.class.getName(), directory)
+                        .mergingStreams()
+                        .run()
+                        .exits(Host.CODE)
+                        .out()
+                        .lines()
+                        .toList());
     }
 
     /** Stands for a worker. */

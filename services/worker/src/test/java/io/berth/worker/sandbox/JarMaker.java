@@ -1,12 +1,9 @@
 package io.berth.worker.sandbox;
 
+import io.berth.testing.Zip;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -45,17 +42,12 @@ public final class JarMaker {
     }
 
     private static Path pack(final Path classes, final Path jar) throws IOException {
-        try (Stream<Path> files = Files.walk(classes);
-                OutputStream out = Files.newOutputStream(jar);
-                JarOutputStream jarOut = new JarOutputStream(out)) {
-            final List<Path> classFiles = files.filter(Files::isRegularFile).sorted().toList();
-            for (final Path file : classFiles) {
-                jarOut.putNextEntry(
-                        new JarEntry(classes.relativize(file).toString().replace('\\', '/')));
-                jarOut.write(Files.readAllBytes(file));
-                jarOut.closeEntry();
-            }
+        final Zip zip = new Zip();
+        try (Stream<Path> files = Files.walk(classes)) {
+            files.filter(Files::isRegularFile)
+                    .sorted()
+                    .forEach(file -> zip.add(classes.relativize(file).toString(), file));
         }
-        return jar;
+        return zip.writeTo(jar);
     }
 }
