@@ -226,7 +226,7 @@ class GroupHostTest {
         TestClient client = null;
         try {
             for (int i = 0; i < 3; i++) {
-                // Even a busy host elects a leader long before this timeout.
+                // Followers that waited for this timeout would miss the limit below.
                 final Properties properties = cell.properties(i);
                 properties.setProperty("berth.failover.heartbeat.timeout", "5s");
                 nodes[i] = launch(NodeConfiguration.load(cell.write(properties)), () -> {});
@@ -247,7 +247,7 @@ class GroupHostTest {
             assertTrue(client.term > firstTerm);
             closer.join(20_000);
             assertFalse(closer.isAlive());
-            assertTrue(tookMs < 4_500, "took " + tookMs + " ms");
+            assertTrue(tookMs < 2_000, "took " + tookMs + " ms");
         } finally {
             if (client != null) {
                 client.close();

@@ -34,8 +34,6 @@ class JoinedClusterTest {
     private static final String RAN = "A function was deployed, ran in a sandbox";
     private static final String PATIENTLY = " --connect-timeout 60s";
     private static final int NOTICE_S = 5;
-    private static final String WORKER_IS_GONE =
-            "(?s)\\A(?!.*worker-10.0.0.1 [^\n]*ACTIVE).*worker-10.0.0.2 ";
     private static final String SECRET = "marked-secret-7f3a9c";
 
     /** Twelve processes share the test machine's CPUs. */
@@ -97,12 +95,8 @@ class JoinedClusterTest {
                 accessKey
                         + "(AWS_EC2_METADATA_DISABLED=true /usr/bin/python3 traffic.py https://10.0.0.2:9000 https://10.0.0.3:9000; touch ended) >traffic 2>&1 &");
         operator.await("tail -n 30 traffic | grep -c ' ok$'", "30");
-        final double deathS = nowS();
+        final double deathS = System.currentTimeMillis() / 1e3;
         hosts.get(0).close();
-        final double usualNoticeS = nowS() + NOTICE_S;
-        // A busy machine delays the election, and with it the notice of the worker's silence.
-        operator.await("berth workers list" + PATIENTLY, WORKER_IS_GONE);
-        final double noticeS = Math.max(usualNoticeS, nowS());
 
         final String token =
                 find(operator.run(step("berth token create --role node") + PATIENTLY), TOKEN);
@@ -117,7 +111,7 @@ class JoinedClusterTest {
                 List.of(),
                 lines.stream()
                         .filter(line -> !line.endsWith(" ok"))
-                        .filter(line -> !wasLostWithTheWorker(line, deathS, noticeS))
+                        .filter(line -> !wasLostWithTheWorker(line, deathS))
                         .toList());
         operator.await(
                 "berth events list --json",
@@ -135,16 +129,11 @@ class JoinedClusterTest {
     }
 
     /** Front ends still send calls to a dead worker until they notice its silence. */
-    private static boolean wasLostWithTheWorker(
-            final String line, final double deathS, final double noticeS) {
+    private static boolean wasLostWithTheWorker(final String line, final double deathS) {
         final String[] startAndEndS = line.split(" ");
         return line.matches(".* RequestResponse .*UNKNOWN.WORKER_LOST.*")
-                && Double.parseDouble(startAndEndS[0]) <= noticeS
+                && Math.abs(Double.parseDouble(startAndEndS[0]) - deathS) <= NOTICE_S
                 && Double.parseDouble(startAndEndS[1]) >= deathS;
-    }
-
-    private static double nowS() {
-        return System.currentTimeMillis() / 1e3;
     }
 
     /**
