@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
 final class Qemu implements Monitor {
     static final Path KVM = Path.of("/dev/kvm");
 
+    /** Under KVM the machine has no clock without {@code rtc=on}, and a boot waits 1.2 s for it. */
     private static final String COMMON =
             """
-            -M microvm,acpi=on,pcie=off,usb=off,mem-merge=off -nodefaults -no-user-config -no-reboot
+            -M microvm,acpi=on,rtc=on,pcie=off,usb=off,mem-merge=off -nodefaults -no-user-config -no-reboot
             -display none -serial file:/dev/stdout -qmp stdio
             -sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny
             -global virtio-mmio.force-legacy=false

@@ -71,6 +71,14 @@ class MicroVmGuestTest {
     }
 
     @Test
+    void shouldGiveTheMachineAClockUnderKvm() throws IOException {
+        final List<String> command = new Qemu(Qemu.KVM).command(directory, 128, 1, "");
+
+        final String machine = command.get(command.indexOf("-M") + 1);
+        assertTrue(List.of(machine.split(",")).contains("rtc=on"), machine);
+    }
+
+    @Test
     void shouldSayHowToGetTheNetworkDevice() {
         final Path device = directory.resolve("tun");
         final String said =
