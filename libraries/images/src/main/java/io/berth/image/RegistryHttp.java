@@ -14,6 +14,10 @@ import java.net.http.HttpTimeoutException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** Sends single requests with time limits, and follows no redirect. Blocking and thread-safe. */
@@ -60,14 +64,13 @@ final class RegistryHttp {
 
     /** The caller closes the body. Failures name only the origin, since a URL may be signed. */
     HttpResponse<InputStream> send(final HttpRequest.Builder builder) throws IOException {
-        final HttpRequest request =
-                builder.timeout(patience).setHeader("User-Agent", "berth").build();
+        final HttpRequest request = builder.setHeader("User-Agent", "berth").build();
         final String origin = SecureUrls.originOf(request.uri());
         try {
-            return client().send(request, headers -> new RegistryBody(origin, patience));
+            return awaitHeaders(request, origin);
         } catch (final InterruptedException stop) {
             throw interrupted();
-        } catch (final HttpTimeoutException late) {
+        } catch (final HttpTimeoutException | TimeoutException late) {
             throw new IOException(origin + " did not respond in time: try again", late);
         } catch (final ConnectException refused) {
             // A command tries TLS first, so the scheme need not be the registry's.
@@ -87,6 +90,25 @@ final class RegistryHttp {
                     "the request to %s failed (%.200s): try again"
                             .formatted(origin, Errors.reason(failure)),
                     failure);
+        }
+    }
+
+    /** Since Java 26, a request's own timeout also covers the body, which may take much longer. */
+    private HttpResponse<InputStream> awaitHeaders(final HttpRequest request, final String origin)
+            throws IOException, InterruptedException, TimeoutException {
+        final RegistryBody body = new RegistryBody(origin, patience);
+        final Future<HttpResponse<InputStream>> response =
+                client().sendAsync(request, headers -> body);
+        try {
+            return response.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (final ExecutionException failure) {
+            throw failure.getCause() instanceof IOException known
+                    ? known
+                    : new IOException(failure.getCause());
+        } catch (final InterruptedException | TimeoutException abandoned) {
+            response.cancel(true);
+            body.close();
+            throw abandoned;
         }
     }
 

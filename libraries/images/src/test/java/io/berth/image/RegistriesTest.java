@@ -7,6 +7,7 @@ import static io.berth.image.MockRegistry.respond;
 import static io.berth.image.SampleImage.assertRefused;
 import static io.berth.image.SampleImage.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -21,6 +22,10 @@ import io.berth.code.StoredImage;
 import io.berth.json.Json;
 import io.berth.storage.Sha256;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +34,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -348,6 +354,19 @@ class RegistriesTest {
         patience = Duration.ofMillis(100);
         registry.fault = it -> true;
         assertRefused("did not respond in time", this::resolve);
+    }
+
+    /** Since Java 26, such a timeout would end every transfer that takes longer. */
+    @Test
+    void shouldPutNoTimeoutOnTheWholeTransfer() throws IOException {
+        registry.fault = it -> respond(it, 200, top);
+
+        final HttpResponse<InputStream> response =
+                new RegistryHttp(List.of(), "nowhere", patience)
+                        .send(HttpRequest.newBuilder(URI.create(registry.url() + "/v2/")));
+
+        assertEquals(Optional.empty(), response.request().timeout());
+        assertArrayEquals(top, response.body().readAllBytes());
     }
 
     @Test
