@@ -7,7 +7,8 @@
 jars_in() {
   local jar path=
   for jar in "$1"/*.jar; do
-    path=$jar${path:+:$path}
+    # The package links the jars that it has removed to this directory, for services that still run.
+    [[ -L "$jar" && "$jar" -ef "$1/previous/${jar##*/}" ]] || path=$jar${path:+:$path}
   done
   printf '%s' "$path"
 }

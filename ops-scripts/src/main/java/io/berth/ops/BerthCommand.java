@@ -2,6 +2,7 @@ package io.berth.ops;
 
 import io.berth.config.ConfigurationException;
 import io.berth.config.JdkAccess;
+import io.berth.config.SpawnHelper;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.errors.UserError;
@@ -115,6 +116,7 @@ public final class BerthCommand {
     private BerthCommand() {}
 
     public static void main(final String[] args) {
+        SpawnHelper.avoid();
         System.exit(execute(System.out, System.err, args));
     }
 

@@ -1,7 +1,9 @@
 package io.berth.node.group;
 
 import io.berth.cluster.Failures;
+import io.berth.config.OpenJars;
 import io.berth.config.ProcessLog;
+import io.berth.config.SpawnHelper;
 import io.berth.control.NodeListWatch;
 import io.berth.metrics.MetricsServer;
 import io.berth.node.control.ControlServer;
@@ -66,6 +68,8 @@ public final class NodeLauncher {
 
     /** Like {@link #run}, but stops on SIGTERM or SIGINT, by force if the shutdown hangs. */
     public int runUntilSignalled(final String[] args) {
+        SpawnHelper.avoid();
+        OpenJars.hold();
         DriverSetup.outliveStandstills();
         ownsProcess = true;
         final Thread hook = new Thread(this::onSignal, "berth-shutdown");

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.berth.config.OpenJars;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
@@ -88,7 +89,8 @@ final class SocketHandover implements AutoCloseable {
                         Integer.toString(BACKLOG)));
     }
 
-    private static ProcessBuilder inJava(final List<String> enter, final Path address) {
+    private static ProcessBuilder inJava(final List<String> enter, final Path address)
+            throws IOException {
         final ProcessBuilder builder =
                 Programs.builder(
                         Programs.with(
@@ -106,7 +108,7 @@ final class SocketHandover implements AutoCloseable {
                                                 System.getProperty("java.io.tmpdir")),
                                 SocketHandover.class.getName(),
                                 address.toString()));
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().put("CLASSPATH", OpenJars.classPath(address.resolveSibling("lib")));
         builder.environment().put("LC_ALL", "C.UTF-8");
         return builder;
     }

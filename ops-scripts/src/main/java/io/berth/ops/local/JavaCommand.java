@@ -1,7 +1,11 @@
 package io.berth.ops.local;
 
 import io.berth.config.JdkAccess;
+import io.berth.config.OpenJars;
+import io.berth.errors.Errors;
+import io.berth.errors.Failure;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,13 +35,17 @@ final class JavaCommand {
 
     private JavaCommand() {}
 
+    /** {@code home} receives copies of the jars that an update has removed since the first call. */
     static List<String> of(
-            final List<String> jvmOptions, final String mainClass, final String argument) {
+            final Path home,
+            final List<String> jvmOptions,
+            final String mainClass,
+            final String argument) {
         final List<String> command = new ArrayList<>(inSessionOfItsOwn());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(COMMON);
         command.addAll(jvmOptions);
-        command.addAll(classOptions(classPath(), System.getProperty(CLASS_ARCHIVE, "")));
+        command.addAll(classOptions(classPath(home), System.getProperty(CLASS_ARCHIVE, "")));
         command.add(mainClass);
         command.add(argument);
         return command;
@@ -66,10 +74,15 @@ final class JavaCommand {
         return "-Xlog:gc,gc+heap+coops=debug:file=\"" + file + "\":uptime,level,tags:filecount=0";
     }
 
-    /** Returns the real class path, which Surefire hides behind its own jar. */
-    private static String classPath() {
-        return System.getProperty(
-                "surefire.test.class.path", System.getProperty("java.class.path"));
+    private static String classPath(final Path home) {
+        try {
+            return OpenJars.classPath(home.resolve("lib"));
+        } catch (final IOException ex) {
+            throw new Failure(
+                    "Berth was updated, and its previous jars cannot be copied to %s (%s): start the cluster again"
+                            .formatted(home, Errors.reason(ex)),
+                    ex);
+        }
     }
 
     /** Puts jars first: a JVM uses a class-data archive only if its jars start the class path. */

@@ -229,7 +229,10 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                     words.addAll(launcher);
                     words.addAll(
                             JavaCommand.of(
-                                    options, mainClass, home.resolve(propertiesFile).toString()));
+                                    home,
+                                    options,
+                                    mainClass,
+                                    home.resolve(propertiesFile).toString()));
                     return words;
                 };
         return new LocalProcess(name, command, home, description.aeronDirectory(name));

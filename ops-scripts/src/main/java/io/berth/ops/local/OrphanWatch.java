@@ -29,6 +29,7 @@ final class OrphanWatch implements AutoCloseable {
         command.addAll(List.of("/bin/sh", "-c", "read -r word || exec \"$@\"", "berth-watch"));
         command.addAll(
                 JavaCommand.of(
+                        directory,
                         List.of("-Xmx64m", "-XX:TieredStopAtLevel=1"),
                         OrphanWatch.class.getName(),
                         directory.toString()));

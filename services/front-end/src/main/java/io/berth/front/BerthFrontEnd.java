@@ -1,7 +1,9 @@
 package io.berth.front;
 
 import io.berth.config.ConfigurationException;
+import io.berth.config.OpenJars;
 import io.berth.config.ProcessLog;
+import io.berth.config.SpawnHelper;
 import io.berth.control.NodeListWatch;
 import io.berth.control.SelfRestart;
 import io.berth.metrics.HttpAddress;
@@ -41,6 +43,8 @@ public final class BerthFrontEnd {
             System.err.println("usage: BerthFrontEnd <properties file>");
             System.exit(USAGE);
         }
+        SpawnHelper.avoid();
+        OpenJars.hold();
         final ProcessLog log = new ProcessLog(System.err, "berth front end");
         // Netty's leak detector would record a stack trace for every 128th buffer.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");

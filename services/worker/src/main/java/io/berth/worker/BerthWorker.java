@@ -4,7 +4,9 @@ import io.berth.client.transport.ClusterLink;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.code.CodeClient;
 import io.berth.config.ConfigurationException;
+import io.berth.config.OpenJars;
 import io.berth.config.ProcessLog;
+import io.berth.config.SpawnHelper;
 import io.berth.control.AnyNode;
 import io.berth.control.CodeHint;
 import io.berth.control.ImageRequest;
@@ -99,6 +101,8 @@ public final class BerthWorker {
             System.err.println("usage: BerthWorker <properties file>");
             System.exit(USAGE);
         }
+        SpawnHelper.avoid();
+        OpenJars.hold();
         final ProcessLog log = new ProcessLog(System.err, "berth worker");
         DriverSetup.readOnlyReadableSockets();
         // Netty's leak detector would record a stack trace for every 128th buffer.

@@ -1,5 +1,6 @@
 package io.berth.events.sources;
 
+import io.berth.config.OpenJars;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ public record PollerJvm(Path directory, long heapBytes, long silenceMs) {
         builder.environment()
                 .keySet()
                 .removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().put("CLASSPATH", OpenJars.classPath(directory.resolve("lib")));
         return builder.start();
     }
 

@@ -1,6 +1,8 @@
 package io.berth.events.sources;
 
 import io.berth.concurrent.BackgroundThread;
+import io.berth.config.OpenJars;
+import io.berth.config.SpawnHelper;
 import io.berth.events.Mapping;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -27,6 +29,8 @@ public final class PollerMain {
 
     /** Takes no arguments, and exchanges messages over its standard input and output. */
     public static void main(final String[] args) {
+        SpawnHelper.avoid();
+        OpenJars.hold();
         // What a library prints must not get between the messages.
         System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.err), true));
         Thread.setDefaultUncaughtExceptionHandler(

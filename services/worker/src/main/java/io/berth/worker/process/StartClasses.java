@@ -1,7 +1,9 @@
 package io.berth.worker.process;
 
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /** Loads the worker's classes that start a sandbox and run a call, before the first call does. */
 final class StartClasses {
@@ -36,25 +37,24 @@ final class StartClasses {
     }
 
     private static List<String> files() throws IOException {
-        final Path module;
+        final URL own = StartClasses.class.getResource(StartClasses.class.getSimpleName() + SUFFIX);
+        if (own.openConnection() instanceof JarURLConnection jar) {
+            // This is the JVM's shared copy, which stays open when an update removes the file.
+            return jar.getJarFile().stream().map(ZipEntry::getName).toList();
+        }
         try {
-            module =
+            final Path module =
                     Path.of(
                             StartClasses.class
                                     .getProtectionDomain()
                                     .getCodeSource()
                                     .getLocation()
                                     .toURI());
-        } catch (final URISyntaxException problem) {
-            throw new IOException(problem);
-        }
-        if (Files.isDirectory(module)) {
             try (Stream<Path> files = Files.walk(module)) {
                 return files.map(file -> module.relativize(file).toString()).toList();
             }
-        }
-        try (ZipFile jar = new ZipFile(module.toFile())) {
-            return jar.stream().map(ZipEntry::getName).toList();
+        } catch (final URISyntaxException problem) {
+            throw new IOException(problem);
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.berth.code.FunctionRuntime;
 import io.berth.code.RuntimeChoice;
+import io.berth.config.OpenJars;
 import io.berth.worker.jvm.ArchiveMain;
 import io.berth.worker.jvm.CLibrary;
 import io.berth.worker.jvm.SpareMain;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -126,10 +126,7 @@ class JavaRuntime implements ManagedRuntime {
                 final Class<?> member = Class.forName(name, false, getClass().getClassLoader());
                 final Path jar =
                         Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());
-                Files.copy(
-                        jar,
-                        directory.resolve(jar.getFileName()),
-                        StandardCopyOption.REPLACE_EXISTING);
+                OpenJars.copy(jar, directory.resolve(jar.getFileName()));
             } catch (final ClassNotFoundException | URISyntaxException problem) {
                 throw new IOException("the worker's class path lacks " + name, problem);
             }
