@@ -51,6 +51,15 @@ find_java_home() {
   printf '%s' "$best"
 }
 
+# Prints the option that lets Berth set final fields of Aeron, if the Java in $1 has it.
+final_field_option() {
+  local major
+  major=$(java_major "$1")
+  if ((${major:-0} >= 26)); then
+    printf '%s' --enable-final-field-mutation=ALL-UNNAMED
+  fi
+}
+
 # Prints BERTH_JAVA_HOME or the newest Java home. If there is none, explains and fails with 2.
 runtime_home() {
   local java_home=${BERTH_JAVA_HOME:-}

@@ -3,6 +3,7 @@ package io.berth.ops;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.berth.config.JdkAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ class ClassArchiveTest {
                 --enable-native-access=*) access=native ;;
                 doctor | deploy | functions) printf %s "$access" ;;
                 invoke) locale charmap 2>&1 ;;
+                --enable-final-field-mutation=*) [ -z "$SHOW_FIELDS" ] || echo "$option" ;;
                 *.jar) [ -z "$SHOW_JARS" ] || echo "$option" ;;
               esac
             done
@@ -94,6 +96,32 @@ class ClassArchiveTest {
     @CsvSource({"doctor", "deploy", "functions"})
     void shouldLetACommandLoadNativeCode(final String command) throws Exception {
         assertEquals("native", outputOf(berth(command)));
+    }
+
+    /** An older Java does not start with this option. */
+    @ParameterizedTest
+    @CsvSource({
+        "berth,25,''",
+        "berth,26,--enable-final-field-mutation=ALL-UNNAMED",
+        "berth-service,25,''",
+        "berth-service,26,--enable-final-field-mutation=ALL-UNNAMED"
+    })
+    void shouldAllowSettingFinalFieldsFromJava26On(
+            final String launcher, final String release, final String option) throws Exception {
+        Files.writeString(javaHome.resolve("release"), "JAVA_VERSION=\"" + release + "\"\n");
+        final ProcessBuilder builder = berth("node");
+        builder.command()
+                .set(
+                        2,
+                        "cp -R src/main/dist/bin \"$0\"; bash \"$0/bin/"
+                                + launcher
+                                + "\" node file");
+        builder.environment().put("SHOW_FIELDS", "1");
+
+        assertEquals(option, outputOf(builder).strip());
+        assertEquals(
+                (JdkAccess.FLAG + ' ' + option).strip(),
+                String.join(" ", JdkAccess.optionsFor(Runtime.Version.parse(release))));
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.berth.config;
 
+import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
@@ -12,7 +13,16 @@ public final class JdkAccess {
     /** The required JVM option. An executable jar can use {@code Add-Opens} in its manifest. */
     public static final String FLAG = "--add-opens=java.base/" + PACKAGE + "=ALL-UNNAMED";
 
+    private static final int FIRST_TO_GUARD_FINAL_FIELDS = 26;
+
     private JdkAccess() {}
+
+    /** Returns {@link #FLAG}, and on a Java that has it, the option to set Aeron's final fields. */
+    public static List<String> optionsFor(final Runtime.Version java) {
+        return java.feature() >= FIRST_TO_GUARD_FINAL_FIELDS
+                ? List.of(FLAG, "--enable-final-field-mutation=ALL-UNNAMED")
+                : List.of(FLAG);
+    }
 
     /**
      * @throws ConfigurationException with a one-line remedy if the package is not open.

@@ -25,7 +25,6 @@ final class JavaCommand {
                     "-Xshare:auto",
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
-                    JdkAccess.FLAG,
                     "--enable-native-access=ALL-UNNAMED",
                     // Optional: allows garbage-free datagram reads and polling of driver sockets.
                     "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
@@ -44,6 +43,7 @@ final class JavaCommand {
         final List<String> command = new ArrayList<>(inSessionOfItsOwn());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(COMMON);
+        command.addAll(JdkAccess.optionsFor(Runtime.version()));
         command.addAll(jvmOptions);
         command.addAll(classOptions(classPath(home), System.getProperty(CLASS_ARCHIVE, "")));
         command.add(mainClass);

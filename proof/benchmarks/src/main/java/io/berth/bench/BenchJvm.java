@@ -31,7 +31,7 @@ public final class BenchJvm {
         if (hugePages) {
             options.add("-XX:+UseTransparentHugePages");
         }
-        options.add(JdkAccess.FLAG);
+        options.addAll(JdkAccess.optionsFor(Runtime.version()));
         return options;
     }
 

@@ -56,8 +56,8 @@ public final class SubjectProcess implements AutoCloseable {
                         List.of(
                                 "-XX:+UseSerialGC",
                                 "-XX:-UsePerfData",
-                                "-XX:+ExitOnOutOfMemoryError",
-                                JdkAccess.FLAG));
+                                "-XX:+ExitOnOutOfMemoryError"));
+        options.addAll(JdkAccess.optionsFor(Runtime.version()));
         options.addAll(jvmOptions);
         return BenchJvm.command(options, mainClass, arguments);
     }
