@@ -10,15 +10,19 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.control.AuthoritySurvey;
 import io.berth.node.disk.Recovery;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
 import io.berth.node.member.NodeConfiguration;
 import io.berth.node.member.NodeOperations;
+import io.berth.node.member.NodeStartException;
 import io.berth.node.repair.ExternalState;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.NodeLog;
 import io.berth.storage.DurableFiles;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.PrivateDriver;
 import java.io.File;
@@ -245,8 +249,44 @@ public final class NodeRejoin implements AutoCloseable {
         while (step == MemberData.Step.ASK_AGAIN && !isStopped.getAsBoolean()) {
             step = ask();
         }
+        if (wasEmpty && configuration.access().tls().isOn() && !isStopped.getAsBoolean()) {
+            requireSameAuthority();
+        }
         if (step == MemberData.Step.FETCH) {
             fetch(external);
+        }
+    }
+
+    /**
+     * The Raft group knows a member only by its address, which a reinstalled host still has. This
+     * check follows the others' responses, when their control ports are known to be open.
+     */
+    private void requireSameAuthority() {
+        final TlsSettings tls = configuration.access().tls();
+        final AuthoritySurvey others =
+                runDriverUntil(
+                                AuthoritySurvey.of(
+                                        configuration.members().stream()
+                                                .filter(
+                                                        member ->
+                                                                member.id()
+                                                                        != configuration.nodeId())
+                                                .map(MemberEndpoints::ingress)
+                                                .toList(),
+                                        ClusterTls.fingerprint(tls.readAuthority())))
+                        .join();
+        final List<String> strangers = new ArrayList<>(others.foreign());
+        if (tls.isRequired()) {
+            strangers.addAll(others.plain());
+        }
+        // One stray host must not keep a rightful one out.
+        if (strangers.size() > others.own().size()) {
+            throw NodeStartException.badConfiguration(
+                    "the cluster at %s does not use the CA in %s, so this host does not join it: move this host's settings and data away, and run 'berth join --replace %s TOKEN'"
+                            .formatted(
+                                    String.join(", ", strangers),
+                                    tls.authority(),
+                                    MemberEndpoints.host(configuration.self().ingress())));
         }
     }
 
@@ -398,15 +438,19 @@ public final class NodeRejoin implements AutoCloseable {
         }
     }
 
-    /** Keeps running the driver meanwhile, whose client would otherwise time out. */
     private void fetchMost(final ExternalState external) {
-        final CompletableFuture<Void> fetch =
+        runDriverUntil(
                 CompletableFuture.runAsync(
                         () -> external.fetchMost(isStopped),
-                        BackgroundThread.onDemand("berth-fetch"));
-        while (!fetch.isDone()) {
+                        BackgroundThread.onDemand("berth-fetch")));
+    }
+
+    /** The driver's client would otherwise time out. */
+    private <T> CompletableFuture<T> runDriverUntil(final CompletableFuture<T> work) {
+        while (!work.isDone()) {
             idle.idle(archive.invoker().invoke() + aeron.conductorAgentInvoker().invoke());
         }
+        return work;
     }
 
     private void report(final String line) {

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.control.AnyNode;
+import io.berth.control.AuthoritySurvey;
 import io.berth.control.ControlChannel;
 import io.berth.metrics.HttpServers;
 import io.berth.tls.ClusterTls;
@@ -98,6 +99,21 @@ class ControlOverTlsTest {
                 pinned(serve(true, issue(master, ServerRole.FRONT_END))), "not that of a node");
         assertRefused(pinned(serve(true, Issuer.forNode(master, HOUR.negated()))), "has expired");
         assertRefused(pinned(servePlain()), "does not offer TLS");
+    }
+
+    @Test
+    void shouldFindWhichServersBelongToAnotherCluster() throws IOException {
+        final String own = serve(true, Issuer.forNode(master, HOUR));
+        final String foreign = serve(true, Issuer.forNode(MasterKey.generate(), HOUR));
+        final String expired = serve(true, Issuer.forNode(master, HOUR.negated()));
+        final String plain = servePlain();
+
+        assertEquals(
+                new AuthoritySurvey(List.of(own), List.of(foreign), List.of(plain)),
+                AuthoritySurvey.of(
+                                List.of(own, foreign, expired, plain),
+                                ClusterTls.fingerprint(master.authority()))
+                        .join());
     }
 
     @Test

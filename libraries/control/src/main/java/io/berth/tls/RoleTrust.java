@@ -20,6 +20,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class RoleTrust extends X509ExtendedTrustManager {
     private final TlsClient.Expected expected;
 
+    /** The server belongs to another cluster. */
+    static final class AnotherAuthority extends CertificateException {
+        private static final long serialVersionUID = 1;
+
+        private AnotherAuthority(final String reason) {
+            super(reason);
+        }
+    }
+
     RoleTrust(final TlsClient.Expected expected) {
         this.expected = expected;
     }
@@ -62,7 +71,7 @@ final class RoleTrust extends X509ExtendedTrustManager {
     }
 
     private CertificateException ofAnotherAuthority() {
-        return new CertificateException(
+        return new AnotherAuthority(
                 expected.file() == null
                         ? "its certificate is from another CA than the expected one: check that the address belongs to this cluster"
                         : "its certificate is not from the CA in "

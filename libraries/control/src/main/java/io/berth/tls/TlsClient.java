@@ -67,8 +67,8 @@ public final class TlsClient {
     public IOException explain(final IOException failure) {
         boolean isPlain = false;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException) {
-                return TlsMismatch.of(cause.getMessage());
+            if (cause instanceof CertificateException problem) {
+                return TlsMismatch.ofCertificate(problem);
             }
             // Without TLS, a node responds to a handshake in HTTP, and a worker closes the
             // connection.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.authority.MasterKey;
 import io.berth.authority.MasterKeyFile;
+import io.berth.control.AuthoritySurvey;
 import io.berth.control.ControlChannel;
 import io.berth.json.Json;
 import io.berth.node.member.MemberEndpoints;
@@ -83,6 +84,8 @@ public final class InitHostCommand extends HostCommand {
                         .formatted(here.size()));
         final String address = here.get(0).host();
 
+        final byte[] fingerprint = ClusterTls.fingerprint(master.authority());
+        requireNoRunningCluster(nodes, here.get(0), fingerprint);
         HostFiles.writeMasterKey(HostFiles.masterKey(), master, output);
         prepare(roles, address, nodes.stream().map(HostAddress::toString).toList(), authority)
                 .start(
@@ -91,7 +94,6 @@ public final class InitHostCommand extends HostCommand {
                         roles.contains(HostRole.FRONT_END) ? address : "");
 
         final Applicant self = Applicant.of(address, "", "", HostFiles.identities(roles));
-        final byte[] fingerprint = ClusterTls.fingerprint(master.authority());
         final Function<List<StoredToken>, Admission> register =
                 tokens -> {
                     final String request =
@@ -129,6 +131,30 @@ public final class InitHostCommand extends HostCommand {
                 "%nTo manage the cluster from your own machine, run there within %s hours:%n  berth join %s%n",
                 VALID.toHours(), invite.apply(HostRole.OPERATOR, 1));
         out.printf("%n%s%n", HostFiles.adviceOn(HostFiles.masterKey()));
+    }
+
+    /** After a reinstallation, nothing on this host shows that the others still run its cluster. */
+    private static void requireNoRunningCluster(
+            final List<HostAddress> nodes, final HostAddress self, final byte[] fingerprint) {
+        if (HostFiles.hasFixedNodes()) {
+            return;
+        }
+        final AuthoritySurvey others =
+                AuthoritySurvey.of(
+                                nodes.stream()
+                                        .filter(node -> !node.equals(self))
+                                        .map(HostAddress::toString)
+                                        .toList(),
+                                fingerprint)
+                        .join();
+        Checks.check(
+                others.foreign().isEmpty(),
+                "a cluster with another master key runs at %s: to take this host's place in it, run 'berth token create --role node' there and 'berth join --replace %s TOKEN' here"
+                        .formatted(String.join(", ", others.foreign()), self.host()));
+        Checks.check(
+                others.plain().isEmpty(),
+                "a cluster without TLS runs at %s: stop it, or set this host up with 'berth node init' as the others were"
+                        .formatted(String.join(", ", others.plain())));
     }
 
     private static Admission askOwnNode(final ControlChannel node, final String request)
