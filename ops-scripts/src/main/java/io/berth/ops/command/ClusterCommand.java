@@ -22,6 +22,7 @@ import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalEventStore;
+import io.berth.ops.local.LocalKeys;
 import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.network.CheckNetworkCommand;
@@ -414,6 +415,10 @@ public final class ClusterCommand {
                 return Map.of("heldFor", epoch);
             }
             final Map<String, Object> report = restore.raise(epoch, settle.time);
+            // The backup may be from another cluster, and then lacks the keys of these processes.
+            try (AdminSession cell = AdminSession.connect(cluster.handle())) {
+                new LocalKeys(cluster).setUp(cell, false);
+            }
             new ClusterStarter(cluster, out::println)
                     .startWorkers(Duration.ofMillis((long) report.get("workersHeldMs")));
             startEventStore(cluster);

@@ -303,10 +303,20 @@ class SecretsTest {
 
         final String restore = "cluster restore --no-start --from";
         assertFalse(berth(0, restore, backups.resolve("running")).contains("master key"));
+        final byte[] masterKey = Files.readAllBytes(key);
         Files.delete(key);
         assertHas(berth(0, restore, backups.resolve("running")), key + " does not exist");
         LocalMasterKey.ensure(local);
         assertHas(berth(0, restore, backups.resolve("running")), key + " is another key");
+
+        // A new cluster has the master key, but other keys for its workers and front ends.
+        Files.write(key, masterKey);
+        for (final String name : List.of("worker-0.key", "front-end.key")) {
+            Files.delete(local.directory().resolve("keys").resolve(name));
+        }
+        berth(0, "cluster restore --settle 0ms --from", backups.resolve("running"));
+        local.frontEnds().awaitReady();
+        assertEquals(MARK, call("last"));
     }
 
     /** Uses grep, which skips the holes of the sandboxes' disk images and the files that vanish. */
