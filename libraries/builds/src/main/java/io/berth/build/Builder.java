@@ -28,7 +28,7 @@ import java.util.UUID;
  */
 public final class Builder {
     /** A change of any recipe's result needs a new number, so that old results are not used. */
-    private static final int FORMAT = 2;
+    static final int FORMAT = 3;
 
     private static final int WORKSPACE_DIGITS = 16;
 

@@ -37,13 +37,40 @@ final class PythonInstaller {
         version =
                 request.version().isEmpty()
                         ? FunctionRuntime.PYTHON.versionIn(
-                                run(List.of(tools.require("python3", "install it"), "--version")))
+                                run(
+                                        directory,
+                                        Map.of(),
+                                        List.of(
+                                                tools.require("python3", "install it"),
+                                                "--version")))
                         : request.version();
     }
 
-    static void check(final Tools tools) {
+    /**
+     * Refuses sources that the installed tools would ignore, since anybody can publish a package of
+     * the same name in the public index. {@code project} may be null.
+     */
+    static void check(
+            final Tools tools, final Requirements requirements, final PythonProject project) {
         if (tools.find("uv").isEmpty() && findPip(tools).isEmpty()) {
             throw Tools.missing("neither uv nor pip is on the PATH: install one of them");
+        }
+        if (project == null) {
+            return;
+        }
+        if (project.needsUv()) {
+            tools.require(
+                    "uv",
+                    project.isLocked()
+                            ? "uv.lock needs it"
+                            : "install it, as pip ignores the project's sources and indexes");
+            return;
+        }
+        final Optional<String> setting = project.foreignSource(requirements, tools.environment());
+        if (setting.isPresent()) {
+            throw new BuildFailure(
+                    "uv and pip ignore %s in %s, and would use the public index: export a requirements.txt"
+                            .formatted(setting.get(), requirements.file()));
         }
     }
 
@@ -52,48 +79,95 @@ final class PythonInstaller {
     }
 
     /** {@code more} names packages besides those that the project lists. */
-    void install(final Requirements requirements, final List<String> more, final Path target)
+    void install(
+            final Requirements requirements,
+            final PythonProject project,
+            final List<String> more,
+            final Path target)
             throws IOException {
         final List<String> wanted = new ArrayList<>(more);
         final Optional<Path> uv = tools.find("uv");
-        if (requirements != null) {
-            wanted.addAll(List.of("--requirement", listOf(requirements, uv).toString()));
+        if (project != null && project.needsUv()) {
+            installLocked(uv.orElseThrow(), project, target);
+        } else if (requirements != null) {
+            wanted.addAll(List.of("--requirement", listOf(requirements).toString()));
         }
-        if (uv.isPresent()) {
-            run(
-                    uv.get(),
-                    List.of(
-                            "pip",
-                            "install",
-                            "--target=" + target,
-                            "--python-version=" + version,
-                            "--python-platform=" + processor + "-manylinux_2_" + GLIBC,
-                            "--link-mode=copy"),
-                    wanted);
-            Files.deleteIfExists(target.resolve(".lock"));
-        } else {
+        if (uv.isEmpty()) {
             installWithPip(findPip(tools).orElseThrow(), wanted, target);
+        } else if (!wanted.isEmpty()) {
+            run(uv.get(), installWithUv(target), wanted);
         }
+        Files.deleteIfExists(target.resolve(".lock"));
         compile(target);
     }
 
-    /** An editable package would only point at this machine's files, so it becomes a plain one. */
-    private Path listOf(final Requirements requirements, final Optional<Path> uv)
+    private List<String> installWithUv(final Path target) {
+        return withPlatform("pip", "install", "--target=" + target, "--link-mode=copy");
+    }
+
+    private List<String> withPlatform(final String... arguments) {
+        final List<String> all = new ArrayList<>(List.of(arguments));
+        all.add("--python-version=" + version);
+        all.add("--python-platform=" + processor + "-manylinux_2_" + GLIBC);
+        return all;
+    }
+
+    /** Unlike a list of requirements, a {@code pylock.toml} has each package's URL and hash. */
+    private void installLocked(final Path uv, final PythonProject project, final Path target)
             throws IOException {
+        final Path member = workspace.copyOf(project.directory);
+        // The paths in the file start from the root for an export, and else from the project.
+        final Path lock =
+                workspace
+                        .copyOf(project.isLocked() ? project.top : project.directory)
+                        .resolve("pylock.berth.toml");
+        final List<String> output =
+                List.of("--quiet", "--format=pylock.toml", "--output-file=" + lock);
+        final List<String> indexes = project.indexesWithLogins(tools.environment());
+        final Map<String, String> logins =
+                indexes.isEmpty()
+                        ? Map.of()
+                        : Map.of(
+                                "UV_INDEX",
+                                (tools.environment().getOrDefault("UV_INDEX", "")
+                                                + ' '
+                                                + String.join(" ", indexes))
+                                        .strip());
+        Files.deleteIfExists(lock);
+        if (project.isLocked()) {
+            run(
+                    member,
+                    logins,
+                    command(
+                            uv,
+                            List.of("export", "--frozen", "--no-dev", "--no-emit-project"),
+                            output));
+        } else {
+            run(
+                    member,
+                    Map.of(),
+                    command(uv, withPlatform("pip", "compile", Requirements.PROJECT_FILE), output));
+        }
+        // uv compares the required version with this machine's Python, and not with the function's.
+        Files.writeString(
+                lock,
+                Files.readString(lock)
+                        .replaceAll("(?m)^requires-python = .*", "")
+                        .replace("editable = true", "editable = false"));
+        run(
+                lock.getParent(),
+                logins,
+                command(uv, installWithUv(target), List.of("--requirement", lock.toString())));
+    }
+
+    /** An editable package would only point at this machine's files, so it becomes a plain one. */
+    private Path listOf(final Requirements requirements) throws IOException {
         final Path copy = workspace.copyOf(requirements.file());
         final Path list = copy.resolveSibling("berth-requirements.txt");
-        if (!requirements.isProject()) {
-            return Files.writeString(
-                    list, SourceIndex.text(copy).replaceAll("(?m)^(-e|--editable)[ =]+", ""));
-        }
-        if (!Files.exists(copy.resolveSibling("uv.lock"))) {
-            return Files.write(list, requirements.lines());
-        }
-        run(
-                uv.orElseThrow(() -> Tools.missing("uv is not on the PATH: uv.lock needs it")),
-                List.of("export", "--quiet", "--frozen", "--no-dev", "--no-emit-project"),
-                List.of("--no-editable", "--no-hashes", "--output-file=" + list));
-        return list;
+        return requirements.isProject()
+                ? Files.write(list, requirements.lines())
+                : Files.writeString(
+                        list, SourceIndex.text(copy).replaceAll("(?m)^(-e|--editable)[ =]+", ""));
     }
 
     /** For another platform pip takes only wheels, so it first makes wheels of pure sources. */
@@ -146,13 +220,19 @@ final class PythonInstaller {
 
     private void run(final Path program, final List<String> first, final List<String> rest)
             throws IOException {
+        run(directory, Map.of(), command(program, first, rest));
+    }
+
+    private static List<String> command(
+            final Path program, final List<String> first, final List<String> rest) {
         final List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(first);
         command.addAll(rest);
-        run(command);
+        return command;
     }
 
-    private String run(final List<String> command) throws IOException {
+    private String run(final Path where, final Map<String, String> more, final List<String> command)
+            throws IOException {
         final Map<String, String> variables =
                 new HashMap<>(
                         Map.of(
@@ -172,6 +252,7 @@ final class PythonInstaller {
             variables.put("UV_OFFLINE", "1");
         }
         variables.keySet().removeAll(tools.environment().keySet());
-        return workspace.run(directory, variables, command);
+        variables.putAll(more);
+        return workspace.run(where, variables, command);
     }
 }

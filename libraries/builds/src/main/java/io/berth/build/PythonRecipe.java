@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Installs a Python project's requirements, and the adapter of {@code serverless-wsgi}. */
 final class PythonRecipe extends BuildRecipe {
@@ -25,6 +24,9 @@ final class PythonRecipe extends BuildRecipe {
 
     /** Null if the project lists nothing. */
     private final Requirements requirements;
+
+    /** Null unless a {@code pyproject.toml} lists packages to install. */
+    private final PythonProject project;
 
     private final List<String> missing;
     private final String wsgiApp;
@@ -55,6 +57,14 @@ final class PythonRecipe extends BuildRecipe {
                                 && !Files.exists(path.resolve(WSGI_HANDLER))
                         ? request.settings().option(BuildSettings.WSGI_APP, "")
                         : "";
+        if (installs() && requirements != null && requirements.isProject()) {
+            final Path directory = requirements.file().getParent();
+            project =
+                    index.remembered(
+                            () -> new PythonProject(directory, index), "python", directory);
+        } else {
+            project = null;
+        }
     }
 
     private List<String> findMissing() throws IOException {
@@ -89,7 +99,7 @@ final class PythonRecipe extends BuildRecipe {
     @Override
     void check(final Tools tools) {
         if (installs()) {
-            PythonInstaller.check(tools);
+            PythonInstaller.check(tools, requirements, project);
         }
         if (!wsgiApp.isEmpty()) {
             tools.require("npm", "install Node.js, whose npm then fetches " + WSGI);
@@ -98,9 +108,14 @@ final class PythonRecipe extends BuildRecipe {
 
     @Override
     List<Path> roots() {
-        return requirements == null
-                ? List.of(request.path())
-                : Stream.concat(Stream.of(request.path()), requirements.parts().stream()).toList();
+        final List<Path> roots = new ArrayList<>(List.of(request.path()));
+        if (requirements != null) {
+            roots.addAll(requirements.parts());
+        }
+        if (project != null && project.needsUv()) {
+            roots.addAll(project.roots());
+        }
+        return roots;
     }
 
     @Override
@@ -179,6 +194,7 @@ final class PythonRecipe extends BuildRecipe {
                 && (String.join("\n", requirements.lines())
                                 .matches(
                                         "(?sm).*(^-e|^\\.|^[\\w.-]+/|^\\S+\\.(whl|gz|zip)$|file:|@\\s*\\.).*")
+                        || project != null && !project.localPackages().isEmpty()
                         || SourceIndex.text(request.path().resolve("uv.lock"))
                                 .matches("(?s).*(directory|editable) = \"(?!\\.\").*"));
     }
@@ -199,11 +215,12 @@ final class PythonRecipe extends BuildRecipe {
                         .toList();
         workspace.once(
                 PACKAGES,
-                index.digestOf(request.path(), read) + settings(),
+                index.digestOf(request.path(), read) + settings() + Builder.FORMAT,
                 () ->
                         new PythonInstaller(workspace, workspace.copyOf(request.path()), request)
                                 .install(
                                         requirements,
+                                        project,
                                         wsgiApp.isEmpty() ? List.of() : List.of("werkzeug"),
                                         workspace.emptied(PACKAGES)));
         // A package that the project has copied must not be mixed with another version's files.

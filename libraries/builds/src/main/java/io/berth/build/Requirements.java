@@ -115,7 +115,19 @@ record Requirements(Path file, List<String> lines, Set<Path> parts) {
         return missing;
     }
 
-    private static String normalized(final String distribution) {
+    /** Returns whether a line asks for this package by its name, and not by a URL. */
+    boolean names(final String distribution) {
+        return lines.stream()
+                .filter(line -> !line.contains("@"))
+                .map(NAME::matcher)
+                .anyMatch(
+                        name ->
+                                name.lookingAt()
+                                        && normalized(name.group())
+                                                .equals(normalized(distribution)));
+    }
+
+    static String normalized(final String distribution) {
         return distribution.toLowerCase(Locale.ROOT).replaceAll("[-_.]+", "_");
     }
 }

@@ -5,24 +5,35 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.berth.code.Archive;
 import io.berth.code.RuntimeLabels;
+import io.berth.storage.Sha256;
 import io.berth.testing.Zip;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs uv and pip with local wheels, each of which prints its own tag. */
 @Tag("long")
 @Tag("concurrent")
 class PythonBuildsTest {
+    private static final String BILLING = "billing-1.0-py3-none-any.whl";
+
+    private HttpServer server;
     private Project project;
     private Path wheels;
 
@@ -41,11 +52,21 @@ class PythonBuildsTest {
 
     private void wheel(final String name, final String tag, final String metadata)
             throws IOException {
+        wheel(wheels, name, tag, metadata, tag);
+    }
+
+    private static void wheel(
+            final Path directory,
+            final String name,
+            final String tag,
+            final String metadata,
+            final String printed)
+            throws IOException {
         final String info = name + "-1.0.dist-info/";
         final Map<String, String> files =
                 Map.of(
                         name + "/__init__.py",
-                        "print('" + tag + "')",
+                        "print('" + printed + "')",
                         info + "METADATA",
                         "Metadata-Version: 2.1\nName: " + name + "\nVersion: 1.0\n" + metadata,
                         info + "WHEEL",
@@ -54,7 +75,7 @@ class PythonBuildsTest {
                         name + "/__init__.py,,\n" + info + "RECORD,,\n");
         final Zip zip = new Zip();
         files.forEach(zip::add);
-        zip.writeTo(wheels.resolve(name + "-1.0-" + tag + ".whl"));
+        zip.writeTo(directory.resolve(name + "-1.0-" + tag + ".whl"));
     }
 
     private String nativeOf(final Archive archive, final String directory) throws Exception {
@@ -108,5 +129,146 @@ class PythonBuildsTest {
         final BuildFailure failure = assertThrows(BuildFailure.class, job::run);
         assertTrue(failure.getMessage().contains("native"), failure::getMessage);
         assertFalse(job.isDispensable(failure, false));
+    }
+
+    /** Serves a public and a private index that both have "billing", and returns the latter. */
+    private String serveIndexes() throws IOException {
+        for (final String index : List.of("public", "private")) {
+            final Path directory = Files.createDirectories(wheels.resolve(index + "/billing"));
+            wheel(directory, "billing", "py3-none-any", "", index);
+            Files.writeString(
+                    directory.resolve("page"),
+                    "<a href='%s#sha256=%s'>%1$s</a>"
+                            .formatted(BILLING, Sha256.of(directory.resolve(BILLING))));
+        }
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    final String path = exchange.getRequestURI().getPath();
+                    final Path file = wheels.resolve(path.substring(1).replaceFirst("/$", "/page"));
+                    final boolean isDenied =
+                            path.startsWith("/private")
+                                    && !exchange.getRequestHeaders().containsKey("Authorization");
+                    final int status = isDenied ? 401 : Files.exists(file) ? 200 : 404;
+                    final boolean hasBody =
+                            status == 200 && exchange.getRequestMethod().equals("GET");
+                    exchange.getResponseHeaders().set("Content-Type", "text/html");
+                    exchange.sendResponseHeaders(status, hasBody ? Files.size(file) : -1);
+                    if (hasBody) {
+                        Files.copy(file, exchange.getResponseBody());
+                    }
+                    exchange.close();
+                });
+        server.start();
+        final String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        project.environment.keySet().removeIf(name -> name.startsWith("PIP_"));
+        project.environment.putAll(
+                Map.of(
+                        "UV_DEFAULT_INDEX", url + "/public",
+                        "UV_INDEX_OWN_USERNAME", "ann",
+                        "UV_INDEX_OWN_PASSWORD", "dummy",
+                        "UV_NO_CACHE", "1",
+                        "UV_PYTHON_DOWNLOADS", "never"));
+        return url + "/private";
+    }
+
+    @AfterEach
+    void stopIndexes() {
+        if (server != null) {
+            server.stop(0);
+        }
+    }
+
+    private BuildRequest writeMember(final String source, final boolean isLocked) throws Exception {
+        project.write("pyproject.toml", "[tool.uv.workspace]\nmembers = ['api', 'libraries/*']");
+        project.write(
+                "api/pyproject.toml",
+                """
+                [project]
+                name = 'api'
+                version = '1'
+                requires-python = '>=3.8'
+                dependencies = ["billing; python_version == '3.13'"]
+                [tool.uv.sources]
+                billing = %s
+                [[tool.uv.index]]
+                name = 'own'
+                url = '%s'
+                explicit = true
+                """
+                        .formatted(source, serveIndexes()));
+        project.write("api/app.py", "import billing");
+        if (isLocked) {
+            project.runIn(project.root, "uv", "lock");
+        }
+        return project.request("api", "python3.13", "app.py");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTakeAPackageFromTheIndexThatTheProjectNames(final boolean isLocked)
+            throws Exception {
+        project.offer("uv");
+        final BuildRequest request = writeMember("{index = 'own'}", isLocked);
+
+        assertEquals("private", project.run(project.build(request), "python3", "-S", "app.py"));
+    }
+
+    @Test
+    void shouldRefuseAPackageThatDiffersFromTheLocksHash() throws Exception {
+        project.offer("uv");
+        final BuildRequest request = writeMember("{index = 'own'}", true);
+        wheel(wheels.resolve("private/billing"), "billing", "py3-none-any", "", "forged");
+
+        final BuildFailure failure = assertThrows(BuildFailure.class, () -> project.build(request));
+
+        assertTrue(failure.output().contains("Hash mismatch"), failure::output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTakeAndFollowAnotherMemberOfTheWorkspace(final boolean isLocked) throws Exception {
+        project.offer("uv");
+        project.write(
+                "libraries/billing/pyproject.toml",
+                """
+                [project]
+                name = 'billing'
+                version = '1.0'
+                [build-system]
+                requires = ['uv_build']
+                build-backend = 'uv_build'
+                """);
+        project.write("libraries/billing/src/billing/__init__.py", "print('member')");
+        final BuildRequest request = writeMember("{workspace = true}", isLocked);
+        project.environment.remove("UV_NO_CACHE");
+
+        assertEquals("member", project.run(project.build(request), "python3", "-S", "app.py"));
+        project.write("libraries/billing/src/billing/__init__.py", "print('edited')");
+        assertEquals("edited", project.run(project.build(request), "python3", "-S", "app.py"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "pip3|tool.uv.sources.pure.index = \"own\"|pip ignores the project's sources",
+                "pip3|tool.uv.index = [{url = \"http://127.0.0.1/\"}]|pip ignores the project's sources",
+                "uv|tool.poetry.dependencies.pure.source = \"own\"|ignore tool.poetry.dependencies.pure",
+                "uv|tool.poetry.dependencies.pure.path = \"pure\"|ignore tool.poetry.dependencies.pure",
+                "uv|tool.pdm.source = [{url = \"http://127.0.0.1/\"}]|ignore tool.pdm.source"
+            })
+    void shouldRefuseASourceThatTheToolWouldIgnore(
+            final String tool, final String setting, final String cause) throws Exception {
+        project.offer(tool).environment.remove("PIP_FIND_LINKS");
+        project.write("src/pyproject.toml", "project.dependencies = ['pure']\n" + setting);
+        project.write("src/app.py", "import pure");
+
+        final Builder.Job job =
+                project.job(project.request("src", "python3.13", "app.py")).orElseThrow();
+
+        final String said = assertThrows(BuildFailure.class, job::check).getMessage();
+        assertTrue(said.contains(cause), said);
     }
 }

@@ -1,0 +1,221 @@
+package io.berth.build;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A directory with a {@code pyproject.toml}, and the places from which it takes its packages. */
+final class PythonProject {
+    private static final String LOCK = "uv.lock";
+    private static final String UV_SETTINGS = "uv.toml";
+    private static final List<String> INDEX_KEYS =
+            List.of("index", "index-url", "extra-index-url", "find-links");
+    private static final List<String> INDEX_VARIABLES =
+            List.of("INDEX_URL", "EXTRA_INDEX_URL", "FIND_LINKS", "INDEX", "DEFAULT_INDEX");
+    private static final TomlMapper TOML = new TomlMapper();
+
+    final Path directory;
+
+    /** The root of uv's workspace, or else the project's own directory. */
+    final Path top;
+
+    /** The {@code pyproject.toml} of the root and of each member, by their directories. */
+    private final Map<Path, JsonNode> members = new LinkedHashMap<>();
+
+    private final JsonNode uvSettings;
+
+    PythonProject(final Path directory, final SourceIndex index) throws IOException {
+        this.directory = directory;
+        top = rootOf(directory);
+        uvSettings = read(top.resolve(UV_SETTINGS));
+        final JsonNode root = manifestOf(top);
+        members.put(top, root);
+        members.put(directory, manifestOf(directory));
+        if (isWorkspace(root)) {
+            for (final Path file : index.filesIn(top).values()) {
+                if (file.endsWith(Requirements.PROJECT_FILE)
+                        && isMember(root, top.relativize(file.getParent()))) {
+                    members.put(file.getParent(), read(file));
+                }
+            }
+        }
+    }
+
+    /** As for uv, only the nearest project above a directory can be its workspace. */
+    private static Path rootOf(final Path directory) throws IOException {
+        Path up = isWorkspace(manifestOf(directory)) ? null : directory.getParent();
+        while (up != null && !Files.isReadable(up.resolve(Requirements.PROJECT_FILE))) {
+            up = up.getParent();
+        }
+        return up != null && isMember(manifestOf(up), up.relativize(directory)) ? up : directory;
+    }
+
+    private static boolean isWorkspace(final JsonNode manifest) {
+        return manifest.at("/tool/uv").has("workspace");
+    }
+
+    private static boolean isMember(final JsonNode root, final Path relative) {
+        return matches(root.at("/tool/uv/workspace/members"), relative)
+                && !matches(root.at("/tool/uv/workspace/exclude"), relative);
+    }
+
+    private static boolean matches(final JsonNode globs, final Path relative) {
+        return globs.valueStream()
+                .map(glob -> glob.asText().replaceAll("^\\./|/$", ""))
+                .flatMap(glob -> Stream.of(glob, glob.replace("**/", "")))
+                .anyMatch(glob -> matches(glob, relative));
+    }
+
+    private static boolean matches(final String glob, final Path relative) {
+        try {
+            return FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(relative);
+        } catch (final IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+
+    private static JsonNode manifestOf(final Path directory) throws IOException {
+        return read(directory.resolve(Requirements.PROJECT_FILE));
+    }
+
+    private static JsonNode read(final Path file) throws IOException {
+        try {
+            return TOML.readTree(SourceIndex.text(file));
+        } catch (final JacksonException malformed) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    boolean isLocked() {
+        return Files.exists(top.resolve(LOCK));
+    }
+
+    /** Returns whether only uv can tell where the packages come from. */
+    boolean needsUv() {
+        return isLocked()
+                || Stream.of(top, directory)
+                        .map(one -> members.get(one).at("/tool/uv"))
+                        .anyMatch(uv -> !uv.path("sources").isEmpty() || namesAnIndex(uv))
+                || namesAnIndex(uvSettings);
+    }
+
+    private static boolean namesAnIndex(final JsonNode settings) {
+        return INDEX_KEYS.stream()
+                .anyMatch(key -> settings.has(key) || settings.path("pip").has(key));
+    }
+
+    /** Returns the files and directories that uv reads, besides the project's own. */
+    List<Path> roots() {
+        final List<Path> roots = new ArrayList<>(localPackages());
+        Stream.of(Requirements.PROJECT_FILE, LOCK, UV_SETTINGS)
+                .map(top::resolve)
+                .forEach(roots::add);
+        return roots;
+    }
+
+    /**
+     * Returns the other members of the workspace, and the packages and indexes that a path names.
+     */
+    List<Path> localPackages() {
+        final List<Path> found = new ArrayList<>(members.keySet());
+        final String rootName =
+                Requirements.normalized(members.get(top).at("/project/name").asText());
+        boolean isRootNeeded = false;
+        for (final Map.Entry<Path, JsonNode> member : members.entrySet()) {
+            final JsonNode uv = member.getValue().at("/tool/uv");
+            final JsonNode sources = uv.path("sources");
+            Stream.of(
+                            sources.findValues("path").stream(),
+                            uv.path("index").findValues("url").stream(),
+                            uv.path("find-links").valueStream())
+                    .flatMap(places -> places)
+                    .filter(place -> place.isTextual() && !place.asText().matches("(?s).*[:\0].*"))
+                    .forEach(path -> found.add(member.getKey().resolve(path.asText()).normalize()));
+            isRootNeeded |=
+                    sources.propertyStream()
+                            .anyMatch(
+                                    one -> Requirements.normalized(one.getKey()).equals(rootName));
+        }
+        if (!isRootNeeded) {
+            found.remove(top);
+        }
+        return found.stream().filter(one -> !one.equals(directory)).distinct().toList();
+    }
+
+    /**
+     * Returns the indexes that have a login, in the form of {@code UV_INDEX}. Outside its project
+     * commands, uv does not find those that a member of a workspace declares.
+     */
+    List<String> indexesWithLogins(final Map<String, String> environment) {
+        final List<String> found = new ArrayList<>();
+        for (final JsonNode manifest : members.values()) {
+            for (final JsonNode one : manifest.at("/tool/uv/index")) {
+                final String name = one.path("name").asText();
+                final String url = one.path("url").asText();
+                final String prefix =
+                        "UV_INDEX_" + name.toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
+                if (environment.containsKey(prefix + "_USERNAME")
+                        || environment.containsKey(prefix + "_PASSWORD")
+                        || url.matches("https?://[^/]*@.*")) {
+                    found.add(name.isEmpty() ? url : name + '=' + url);
+                }
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns the setting of Poetry or PDM that takes a needed package from elsewhere than the
+     * installer would. An index in the environment is taken to stand in for theirs.
+     */
+    Optional<String> foreignSource(
+            final Requirements needed, final Map<String, String> environment) {
+        final JsonNode tools = members.get(directory).path("tool");
+        final boolean hasIndex =
+                INDEX_VARIABLES.stream()
+                        .anyMatch(
+                                name ->
+                                        environment.containsKey("PIP_" + name)
+                                                || environment.containsKey("UV_" + name));
+        for (final Map.Entry<String, JsonNode> one :
+                tools.at("/poetry/dependencies").properties()) {
+            final JsonNode origin = one.getValue();
+            if (needed.names(one.getKey())
+                    && (Stream.of("path", "git", "url")
+                                    .anyMatch(key -> origin.findValue(key) != null)
+                            || !hasIndex
+                                    && origin.findValuesAsText("source").stream()
+                                            .anyMatch(name -> !name.equalsIgnoreCase("pypi")))) {
+                return Optional.of("tool.poetry.dependencies." + one.getKey());
+            }
+        }
+        return Stream.of("poetry", "pdm")
+                .filter(
+                        tool ->
+                                !hasIndex
+                                        && tools.path(tool)
+                                                .path("source")
+                                                .valueStream()
+                                                .anyMatch(PythonProject::isPrivateAndGeneral))
+                .map(tool -> "tool." + tool + ".source")
+                .findFirst();
+    }
+
+    private static boolean isPrivateAndGeneral(final JsonNode source) {
+        return source.has("url")
+                && !source.path("url").asText().startsWith("https://pypi.org/")
+                && !source.path("priority").asText().equals("explicit");
+    }
+}
