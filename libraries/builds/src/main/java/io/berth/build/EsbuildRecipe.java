@@ -217,7 +217,8 @@ final class EsbuildRecipe extends BuildRecipe {
                 flags(),
                 String.valueOf(bundling.packages()),
                 handlerDirectory(),
-                request.architecture());
+                request.architecture(),
+                NpmIgnore.of(request, base));
     }
 
     /** Returns a prefix such as {@code src/}, if SAM's results lose the paths of their sources. */
@@ -380,6 +381,7 @@ final class EsbuildRecipe extends BuildRecipe {
         if (packsSources()) {
             others.putAll(workspace.copiesOf(index.selected(request, base)));
             others.keySet().removeIf(EsbuildRecipe::isTypeScript);
+            others.keySet().removeIf(NpmIgnore.of(request, base)::excludes);
             // Node would prefer an uncompiled file to its result with another extension.
             others.keySet().removeAll(entries);
         } else {

@@ -108,7 +108,11 @@ final class NodeRecipe extends BuildRecipe {
 
     @Override
     List<Object> settings() {
-        return List.of(runsScript, isWrapped(request), request.architecture());
+        return List.of(runsScript, isWrapped(request), request.architecture(), ignored());
+    }
+
+    private NpmIgnore ignored() {
+        return NpmIgnore.of(request, request.path());
     }
 
     @Override
@@ -145,9 +149,12 @@ final class NodeRecipe extends BuildRecipe {
         } else {
             own = workspace.copiesOf(index.selected(request, request.path()));
         }
+        final NpmIgnore ignored = ignored();
+        final Map<String, Path> packed = new HashMap<>(own);
+        packed.keySet().removeIf(ignored::excludes);
         final List<String> needed = PackageTree.neededBy(index.manifestOf(project.directory));
         return new Product()
-                .add(isWrapped(request) ? IN_LAYER + '/' : "", own)
+                .add(isWrapped(request) ? IN_LAYER + '/' : "", packed)
                 .add("", packages(workspace, project, needed, request));
     }
 
@@ -161,7 +168,11 @@ final class NodeRecipe extends BuildRecipe {
             final BuildRequest request)
             throws IOException {
         final Map<String, Path> files = new HashMap<>();
-        PackageTree.of(workspace.copyOf(project.directory), names, workspace.own(""))
+        PackageTree.of(
+                        workspace.copyOf(project.directory),
+                        names,
+                        workspace.own(""),
+                        NpmIgnore.of(request, project.directory))
                 .forEach((name, file) -> files.put(request.prefix(IN_LAYER) + name, file));
         if (request.selection() != null) {
             files.keySet().removeIf(name -> !request.selection().keeps(name));

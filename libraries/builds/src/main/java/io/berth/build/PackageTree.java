@@ -27,8 +27,10 @@ final class PackageTree {
 
     private final Deque<String> open = new ArrayDeque<>();
     private final Path boundary;
+    private final NpmIgnore ignored;
 
-    private PackageTree(final Path boundary) {
+    private PackageTree(final Path boundary, final NpmIgnore ignored) {
+        this.ignored = ignored;
         this.boundary = boundary;
     }
 
@@ -38,9 +40,12 @@ final class PackageTree {
      * @param boundary the directory above which no package is looked for.
      */
     static Map<String, Path> of(
-            final Path project, final Collection<String> names, final Path boundary)
+            final Path project,
+            final Collection<String> names,
+            final Path boundary,
+            final NpmIgnore ignored)
             throws IOException {
-        final PackageTree tree = new PackageTree(boundary);
+        final PackageTree tree = new PackageTree(boundary, ignored);
         tree.place("", project, names);
         while (!tree.open.isEmpty()) {
             final String place = tree.open.remove();
@@ -120,11 +125,13 @@ final class PackageTree {
         return files;
     }
 
-    private static void add(final Map<String, Path> files, final String place, final Path directory)
+    private void add(final Map<String, Path> files, final String place, final Path directory)
             throws IOException {
         final Path nested = directory.resolve(MODULES);
-        FileListing.of(directory, nested::equals)
-                .forEach((name, file) -> files.put(place + name, file));
+        final boolean isLinked = !boundary.relativize(directory).toString().contains(MODULES);
+        final Map<String, Path> found = FileListing.of(directory, nested::equals);
+        found.keySet().removeIf(ignored.ofPackage(directory, isLinked)::excludes);
+        found.forEach((name, file) -> files.put(place + name, file));
         if (files.size() > FileListing.MAX_FILES) {
             throw new BuildFailure(
                     "its packages have more than %d files: bundle the code with esbuild"

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.code.Archive;
 import io.berth.code.FileTrees;
 import io.berth.templates.BuildSettings;
@@ -12,6 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -294,5 +298,63 @@ class NodeBuildsTest {
         assertTrue(again.isDispensable(offline, true));
         assertFalse(again.isDispensable(offline, false));
         assertFalse(Files.exists(project.root.resolve("package-lock.json")));
+    }
+
+    @Test
+    void shouldLeaveOutWhatNpmPackLeavesOut() throws Exception {
+        project.write(
+                "f/package.json",
+                "{\"name\": \"f\", \"version\": \"1.0.0\", \"dependencies\": {\"leaf\": \"^1\"}}");
+        project.write(
+                "f/.npmignore",
+                "# note\n.env\n/top.txt\ntest/\n*.{pem,KEY}\n!public.pem\ndocs/*.txt\n[!a].log\n[");
+        project.write("f/lib/.npmignore", "local.js\n!.env");
+        for (final String name :
+                ("app.js .npmrc .env top.txt test/a.js a.pem b.key public.pem docs/a.txt docs/deep/a.txt a.log b.log local.js"
+                                + " lib/.npmrc lib/.env lib/top.txt lib/test lib/local.js lib/deep/local.js lib/c.pem other/.env")
+                        .split(" ")) {
+            project.write("f/" + name, "");
+        }
+        final String packed =
+                project.runIn(
+                        project.root.resolve("f"),
+                        "npm",
+                        "pack",
+                        "--dry-run",
+                        "--json",
+                        "--silent");
+
+        final Archive archive =
+                project.build(project.request("f", RUNTIME, "app.js", Project.method("")));
+
+        assertEquals(
+                new TreeSet<>(new ObjectMapper().readTree(packed).findValuesAsText("path")),
+                archive.names().stream()
+                        .filter(
+                                name ->
+                                        !name.startsWith("node_modules/")
+                                                && !name.endsWith(".npmignore"))
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @Test
+    void shouldLeaveOutTheCredentialsAndIgnoredFilesOfALinkedPackage() throws Exception {
+        project.write("f/package.json", "{\"dependencies\": {\"own\": \"file:../own\"}}");
+        project.write("f/app.js", "");
+        project.write("own/package.json", "{\"name\": \"own\", \"version\": \"1.0.0\"}");
+        project.write("own/.gitignore", ".env");
+        project.write("own/.env", "");
+        project.write("own/.npmrc", "");
+
+        final Archive archive =
+                project.build(project.request("f", RUNTIME, "app.js", Project.method("")));
+
+        assertEquals(
+                Set.of(
+                        "package.json",
+                        "app.js",
+                        "node_modules/own/package.json",
+                        "node_modules/own/.gitignore"),
+                Set.copyOf(archive.names()));
     }
 }

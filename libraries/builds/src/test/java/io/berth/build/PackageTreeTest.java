@@ -46,7 +46,8 @@ class PackageTreeTest {
         final Path project = Files.createDirectories(root.resolve("app/node_modules")).getParent();
         needs.put(project, link(project.resolve("node_modules"), 0, random));
 
-        final Map<String, Path> files = PackageTree.of(project, needs.get(project).keySet(), root);
+        final Map<String, Path> files =
+                PackageTree.of(project, needs.get(project).keySet(), root, NpmIgnore.of(null));
 
         final Map<String, Path> places = new HashMap<>(Map.of("", project));
         files.forEach(

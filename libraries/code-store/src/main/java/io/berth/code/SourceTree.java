@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -164,6 +165,14 @@ public final class SourceTree {
                 || Files.exists(directory.resolve(BUILD_CACHE_MARK))
                 || Files.exists(directory.resolve("cluster.properties"))
                         && Files.isDirectory(directory.resolve("node-0"));
+    }
+
+    /**
+     * Removes the entries with these names from this tree. A directory's name ends with a slash.
+     */
+    public SourceTree without(final Predicate<String> isExcluded) {
+        sources.keySet().removeIf(isExcluded);
+        return this;
     }
 
     /** Writes the reproducible zip. */

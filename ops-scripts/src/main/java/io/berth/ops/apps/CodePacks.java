@@ -2,6 +2,7 @@ package io.berth.ops.apps;
 
 import io.berth.build.BuildRequest;
 import io.berth.build.Builder;
+import io.berth.build.NpmIgnore;
 import io.berth.catalog.WorkerLabels;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
@@ -376,12 +377,13 @@ final class CodePacks implements AutoCloseable {
                 return outcome.archive();
             }
         }
-        final Object source = sourceOf(code, isJava);
+        final NpmIgnore ignored = NpmIgnore.of(request);
+        final Object source = List.of(sourceOf(code, isJava), ignored.toString());
         if (!bySource.containsKey(source)) {
             bySource.put(
                     source,
                     code instanceof CodeSpec.Local local
-                            ? pack(local, isJava)
+                            ? pack(local, isJava, ignored)
                             : pack((CodeSpec.Inline) code));
         }
         return bySource.get(source);
@@ -397,7 +399,8 @@ final class CodePacks implements AutoCloseable {
                 : new SourceTree(path, FileSearch.TOOL_OUTPUT);
     }
 
-    private Archive pack(final CodeSpec.Local code, final boolean isJava) throws IOException {
+    private Archive pack(final CodeSpec.Local code, final boolean isJava, final NpmIgnore ignored)
+            throws IOException {
         if (!Files.exists(code.path())) {
             throw new BadCode(
                     code.path()
@@ -407,7 +410,9 @@ final class CodePacks implements AutoCloseable {
         final Path path = pathOf(code, isJava);
         return LocalCode.isZip(path)
                 ? Archive.of(path)
-                : treeOf(code, path).pack(newDirectory().resolve("code.zip"));
+                : treeOf(code, path)
+                        .without(ignored::excludes)
+                        .pack(newDirectory().resolve("code.zip"));
     }
 
     private Archive pack(final CodeSpec.Inline code) throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.build.BuildProgress;
 import io.berth.build.Builder;
 import io.berth.code.Archive;
+import io.berth.ops.cli.Output;
 import io.berth.ops.code.BuildOptions;
 import io.berth.ops.code.ChangeWatch;
 import io.berth.templates.Application;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a template's settings make of its code. A script stands in for npm. */
@@ -246,4 +248,43 @@ class TemplateBuildsTest implements BuildProgress {
 
     @Override
     public void update(final String line) {}
+
+    /** The last two rows have rules for publishing a package, which would exclude the handler. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                ".npmignore|.env,lib|src/app.js",
+                ".npmignore|lib|.env src/app.js",
+                ".gitignore|.env,lib|lib/a.js src/app.js",
+                ".npmignore|.env,lib,src|lib/a.js src/app.js",
+                ".npmignore|*|lib/a.js src/app.js"
+            })
+    void shouldDeployNoCredentialsAndNoIgnoredFilesWithOrWithoutABuild(
+            final String ignoreFile, final String patterns, final String deployed)
+            throws IOException {
+        write("template.yaml", SAM.substring(0, SAM.indexOf("    Metadata:")));
+        write("package.json", "{\"dependencies\": {\"inside\": \"1\"}}");
+        write(ignoreFile, patterns.replace(',', '\n'));
+        final List<String> names =
+                List.of(".env", ".npmrc", ".yarnrc", ".yarnrc.yml", "lib/a.js", "src/app.js");
+        for (final String name : names) {
+            write(name, "");
+        }
+        final List<String> expected = List.of(deployed.split(" "));
+
+        assertEquals(
+                expected,
+                names.stream().filter(firstJob().orElseThrow().run().names()::contains).toList());
+
+        write("node_modules/inside/index.js", "");
+        try (CodePacks packs =
+                new CodePacks(new BuildOptions(), new Output(System.out, System.err))) {
+            final Application application = read();
+            packs.pack(application);
+            final Archive unbuilt = packs.archivesOf(application.functions().get(0)).get(0);
+            assertEquals(expected, names.stream().filter(unbuilt.names()::contains).toList());
+            assertTrue(unbuilt.names().contains("node_modules/inside/index.js"));
+        }
+    }
 }
