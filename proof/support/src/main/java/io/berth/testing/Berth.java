@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,6 +37,11 @@ public final class Berth {
         return run(words, arguments).ok();
     }
 
+    /** Runs a command that must exit with this code. */
+    public Output expect(final int code, final String words, final Object... arguments) {
+        return run(words, arguments).exits(code);
+    }
+
     /**
      * Runs a command.
      *
@@ -64,6 +70,24 @@ public final class Berth {
                 out.toString(UTF_8),
                 err.toString(UTF_8),
                 text.toString(UTF_8));
+    }
+
+    /** Describes a command in another JVM, for tests that signal it or change its environment. */
+    public Program inChild(final Path temporary, final String words, final Object... arguments) {
+        return Program.java(childArguments(temporary), Program.line(words, arguments, options));
+    }
+
+    /**
+     * Returns the options and the main class of such a JVM. It inherits the {@code io.berth.*}
+     * properties, so that its clusters start as quickly as the test's, and keep their logs.
+     */
+    public static List<String> childArguments(final Path temporary) {
+        return Stream.concat(
+                        System.getProperties().stringPropertyNames().stream()
+                                .filter(name -> name.startsWith("io.berth."))
+                                .map(name -> "-D" + name + '=' + System.getProperty(name)),
+                        Stream.of("-Djava.io.tmpdir=" + temporary, COMMAND))
+                .toList();
     }
 
     private static int execute(final PrintStream out, final PrintStream err, final String[] line) {
