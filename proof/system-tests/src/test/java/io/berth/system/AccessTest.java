@@ -1,5 +1,9 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.threeNodes;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -22,11 +26,9 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.PayloadSource;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.Digests;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.ops.local.Supervisor;
@@ -43,9 +45,7 @@ import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyOrder;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.DatagramPacket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -58,19 +58,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The life of a cell that requires keys from its start: each forbidden thing is tried on it. */
+/** The life of a cluster that requires keys from its start: each forbidden thing is tried on it. */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 class AccessTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final InvokeOptions PATIENT = InvokeOptions.defaults().withDeadline(LIMIT);
@@ -78,24 +77,15 @@ class AccessTest {
     private static final String NOT_ALLOWED = "do not allow it";
 
     @TempDir private Path keys;
-    private LocalCluster cluster;
-    private MediaDriver driver;
-
-    @AfterEach
-    void stop() {
-
-        CloseHelper.closeAll(driver, cluster);
-    }
+    @AutoClose private LocalCluster cluster;
+    @AutoClose private MediaDriver driver;
 
     @Test
     @Timeout(600)
     void shouldLetEachDoWhatItsKeyAllowsAndNoMore() throws Exception {
         cluster =
                 LocalCluster.create(
-                        new LocalClusterContext()
-                                .nodes(3)
-                                .workers(1)
-                                .nodeProperty("berth.failover.heartbeat.timeout", "900ms")
+                        threeNodes()
                                 .nodeProperty("berth.keys.operator", publicKey("ann"))
                                 .workerProperty("berth.worker.key", file("worker-0").toString()));
         final Path settings = cluster.worker(0).directory().resolve("worker.properties");
@@ -121,7 +111,7 @@ class AccessTest {
     }
 
     private void letIn() {
-        Fleet.await(LIMIT, "settings", () -> ask(cell -> cell.status().initialised()));
+        eventually("settings", () -> ask(admin -> admin.status().initialised()));
         berth("ann", 0, "keys add worker-0 " + publicKey("worker-0") + " --role worker");
         cluster.startWorkers();
         berth("ann", 0, "keys add shop " + publicKey("shop") + " --role caller --tenants shop");
@@ -194,7 +184,7 @@ class AccessTest {
                                 .reason());
             }
         }
-        final long guessed = ask(cell -> cell.describeFunction("bank", "f").functionId());
+        final long guessed = ask(admin -> admin.describeFunction("bank", "f").functionId());
         try (RawSession session = raw("shop")) {
             final long id =
                     new ClientWelcomeDecoder()
@@ -251,8 +241,7 @@ class AccessTest {
     }
 
     private void replaceTheLeader(final BerthClient shop) {
-        Fleet.await(
-                LIMIT,
+        eventually(
                 "all nodes to enrol",
                 () ->
                         known().grants().stream()
@@ -265,10 +254,8 @@ class AccessTest {
         awaitCall(shop, "shop/f");
         IoUtil.delete(cluster.node(leader).directory().resolve("data").toFile(), false);
         cluster.start(cluster.node(leader));
-        Fleet.await(
-                LIMIT,
-                "the new node to enrol",
-                () -> !before.equals(known().current("node#" + leader)));
+        eventually(
+                "the new node to enrol", () -> !before.equals(known().current("node#" + leader)));
         assertNull(known().find(before.key()));
     }
 
@@ -298,29 +285,25 @@ class AccessTest {
             implements PayloadSource {}
 
     private void rotateTheWorker(final BerthClient shop) throws IOException {
-        final long before = ask(cell -> cell.listWorkers().get(0).registrationEpoch());
+        final long before = ask(admin -> admin.listWorkers().get(0).registrationEpoch());
         berth("ann", 0, "keys rotate worker-0 " + publicKey("next"));
         Files.move(file("next"), file("worker-0"), StandardCopyOption.ATOMIC_MOVE);
         berth("ann", 0, "keys withdraw worker-0 --replaced");
-        Fleet.await(
-                LIMIT,
+        eventually(
                 "the worker",
-                () -> ask(cell -> cell.listWorkers().get(0).registrationEpoch()) != before);
+                () -> ask(admin -> admin.listWorkers().get(0).registrationEpoch()) != before);
         awaitCall(shop, "shop/f");
     }
 
     private void withdraw(final BerthClient shop) {
         berth("ann", 0, "functions set f --tenant shop --bookings on");
-        Fleet.await(LIMIT, "a booking", () -> holdsABooking(shop));
+        eventually("a booking", () -> holdsABooking(shop));
         berth("ann", 0, "keys withdraw shop");
         assertTrue(
                 ask(AdminSession::listInvocations).stream().allMatch(InvocationInfo::cancelling),
                 "without a grace");
-        Fleet.await(LIMIT, "free slots", () -> ask(cell -> cell.status().inFlight() == 0));
-        Fleet.await(
-                LIMIT,
-                "the refusal",
-                () -> call(shop, "shop/f").toString().contains("was revoked"));
+        eventually("free slots", () -> ask(admin -> admin.status().inFlight() == 0));
+        eventually("the refusal", () -> call(shop, "shop/f").toString().contains("was revoked"));
         assertThrows(AuthenticationException.class, () -> raw("shop"));
     }
 
@@ -334,15 +317,14 @@ class AccessTest {
         try (BerthClient bank = client("bank")) {
             awaitCall(bank, "bank/f");
         }
-        assertTrue(this.<Boolean>ask(cell -> Digests.markAndCompare(cell, cluster, LIMIT)));
+        assertTrue(this.<Boolean>ask(admin -> Digests.markAndCompare(admin, cluster, LIMIT)));
     }
 
     private void undoOnANode() {
         berth("eve", 0, "keys require --undo --config " + nodeSettings());
         try (RawSession keyless = new RawSession(driver, cluster.ingress())) {
             berth("ann", 0, "keys require");
-            Fleet.await(
-                    LIMIT,
+            eventually(
                     "its end",
                     () -> {
                         if (keyless.isClosed()) {
@@ -359,13 +341,13 @@ class AccessTest {
             call(shop, "shop/f");
         }
         shop.invoke("shop/f", LONG_RUN, PATIENT);
-        return ask(cell -> cell.status().bookings().held() > 0);
+        return ask(admin -> admin.status().bookings().held() > 0);
     }
 
     private long holdASlot(final BerthClient client, final String tenant) {
-        Fleet.await(LIMIT, "free slots", () -> ask(AdminSession::listInvocations).isEmpty());
+        eventually("free slots", () -> ask(AdminSession::listInvocations).isEmpty());
         client.invoke(tenant + "/f", LONG_RUN, PATIENT);
-        Fleet.await(LIMIT, "a run", () -> ask(cell -> cell.status().inFlight() == 1));
+        eventually("a run", () -> ask(admin -> admin.status().inFlight() == 1));
         return ask(AdminSession::listInvocations).get(0).invocationId();
     }
 
@@ -382,7 +364,7 @@ class AccessTest {
     }
 
     private static void awaitCall(final BerthClient client, final String function) {
-        Fleet.await(LIMIT, "a call of " + function, () -> call(client, function).isOk());
+        eventually("a call of " + function, () -> call(client, function).isOk());
     }
 
     private Path nodeSettings() {
@@ -413,33 +395,25 @@ class AccessTest {
     }
 
     private <T> T ask(final Function<AdminSession, T> question) {
-        try (AdminSession cell =
+        try (AdminSession admin =
                 AdminSession.connect(new ClusterHandle(cluster.ingress(), file("ann")), LIMIT)) {
-            return question.apply(cell);
+            return question.apply(admin);
         }
     }
 
     private void refused(final String holder, final String line, final String why) {
-        final String said = berth(holder, 1, line);
-        assertTrue(said.contains(why), said);
+        assertHas(berth(holder, 1, line), why);
     }
 
     private String berth(final String holder, final int code, final String line) {
-
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
-        assertEquals(
-                code,
-                BerthCommand.execute(
-                        stream,
-                        stream,
-                        (line
-                                        + " --dir "
-                                        + cluster.directory()
-                                        + " --connect-timeout 60s --key "
-                                        + file(holder))
-                                .split(" ")),
-                () -> line + ": " + said);
-        return said.toString(StandardCharsets.UTF_8);
+        return BERTH.expect(
+                        code,
+                        line,
+                        "--dir",
+                        cluster.directory(),
+                        "--connect-timeout=60s",
+                        "--key",
+                        file(holder))
+                .text();
     }
 }

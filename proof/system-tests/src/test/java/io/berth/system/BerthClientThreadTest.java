@@ -1,20 +1,26 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.oneNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.BerthClient;
+import io.berth.client.InvocationResult;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A {@link BerthClient} sends, receives and runs callbacks on one thread. */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 @Timeout(180)
+@ExtendWith(SharedCluster.class)
 class BerthClientThreadTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
@@ -22,47 +28,44 @@ class BerthClientThreadTest {
     private static final Duration TOO_LONG = Duration.ofSeconds(7);
 
     @Test
-    void shouldServeCallsAfterACallbackThatTookTooLongOrInterruptedItsThread() throws Exception {
-        try (Fleet fleet = Fleet.start(1)) {
-            fleet.createFunction("brief", Duration.ofSeconds(5));
-            call(fleet).get(1, TimeUnit.MINUTES);
+    void shouldServeCallsAfterACallbackThatTookTooLongOrInterruptedItsThread(
+            final TestCluster cluster) throws Exception {
+        cluster.createFunction("brief", Duration.ofSeconds(5));
+        call(cluster).get(1, TimeUnit.MINUTES);
 
-            call(fleet).thenRun(BerthClientThreadTest::holdUp).get(1, TimeUnit.MINUTES);
-            assertTrue(call(fleet).get(1, TimeUnit.MINUTES));
+        call(cluster).thenRun(BerthClientThreadTest::holdUp).get(1, TimeUnit.MINUTES);
+        assertTrue(call(cluster).get(1, TimeUnit.MINUTES));
 
-            call(fleet).thenRun(() -> Thread.currentThread().interrupt()).get(1, TimeUnit.MINUTES);
-            assertTrue(call(fleet).get(1, TimeUnit.MINUTES));
-            fleet.assertSound();
-        }
+        call(cluster).thenRun(() -> Thread.currentThread().interrupt()).get(1, TimeUnit.MINUTES);
+        assertTrue(call(cluster).get(1, TimeUnit.MINUTES));
+        cluster.assertSound();
     }
 
     @Test
-    void shouldLeaveNothingInTheCellWhenAClientCloses() throws Exception {
-        try (Fleet fleet = Fleet.start(1)) {
-            fleet.createFunction("brief", Duration.ofSeconds(5));
-            call(fleet).get(1, TimeUnit.MINUTES);
-            final int clients = fleet.status().clients();
-            try (BerthClient other = BerthClient.connect(fleet.cluster.ingress())) {
-                other.invoke(Fleet.TENANT + "/brief", new byte[] {'1'}).get(1, TimeUnit.MINUTES);
-                assertEquals(clients + 1, fleet.status().clients());
+    void shouldLeaveNothingInTheClusterWhenAClientCloses() throws Exception {
+        // Without its goodbye, the cluster would know the client for an hour.
+        try (TestCluster cluster =
+                TestCluster.of(oneNode().nodeProperty("berth.cell.client.grace", "1h"))) {
+            cluster.createFunction("brief", Duration.ofSeconds(5));
+            call(cluster).get(1, TimeUnit.MINUTES);
+            final int clients = cluster.status().clients();
+            try (BerthClient other = BerthClient.connect(cluster.ingress())) {
+                other.invoke(TENANT + "/brief", new byte[] {'1'}).get(1, TimeUnit.MINUTES);
+                assertEquals(clients + 1, cluster.status().clients());
             }
-            // Without its goodbye the cell would know it for 20 s.
-            Fleet.await(
-                    Duration.ofSeconds(5),
-                    "the client to be forgotten",
-                    () -> fleet.status().clients() == clients);
+            cluster.await(
+                    "the client to be forgotten", () -> cluster.status().clients() == clients);
         }
     }
 
-    private static CompletableFuture<Boolean> call(final Fleet fleet) {
-        return fleet.invoke("brief", Duration.ofMillis(10), DEADLINE)
-                .thenApply(result -> result.isOk());
+    private static CompletableFuture<Boolean> call(final TestCluster cluster) {
+        return cluster.invoke("brief", Duration.ofMillis(10), DEADLINE)
+                .thenApply(InvocationResult::isOk);
     }
 
     private static void holdUp() {
         final long startNs = System.nanoTime();
-        Fleet.await(
-                TOO_LONG.multipliedBy(2),
+        eventually(
                 "the end of a long callback",
                 () -> System.nanoTime() - startNs > TOO_LONG.toNanos());
     }

@@ -1,11 +1,12 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.BerthClient;
 import io.berth.client.CellStatus;
 import io.berth.client.InvocationFuture;
-import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A client with bookings on a real cell. */
+/** A client with bookings on a real cluster. */
 @Tag("long")
 @Timeout(180)
 class BookedCallsTest {
@@ -31,14 +32,10 @@ class BookedCallsTest {
 
     @Test
     void shouldMakeThousandsOfCallsWithAFewPlacements() throws Exception {
-        try (Fleet fleet = Fleet.start(1);
-                BerthClient client =
-                        BerthClient.connect(
-                                new InvokeClientContext()
-                                        .ingressEndpoints(fleet.cluster.ingress())
-                                        .bookings(true))) {
-            fleet.createFunction("brief", Duration.ofSeconds(5));
-            final CellStatus before = fleet.status();
+        try (TestCluster cluster = TestCluster.of(threeNodes());
+                BerthClient client = cluster.newBookingClient()) {
+            cluster.createFunction("brief", Duration.ofSeconds(5));
+            final CellStatus before = cluster.status();
 
             call(client, CALLS).get(1, TimeUnit.MINUTES);
             final List<CompletableFuture<Void>> callers = new ArrayList<>();
@@ -49,13 +46,13 @@ class BookedCallsTest {
                 caller.get(1, TimeUnit.MINUTES);
             }
 
-            final CellStatus after = fleet.status();
+            final CellStatus after = cluster.status();
             final long placements = placements(after) - placements(before);
             assertTrue(
                     placements <= MAX_PLACEMENTS,
                     () -> placements + " placements for " + 2 * CALLS + " calls: " + after);
-            fleet.awaitNothingHeld(Duration.ofSeconds(20));
-            fleet.assertSound();
+            cluster.awaitNothingHeld();
+            cluster.assertSound();
         }
     }
 
@@ -63,7 +60,7 @@ class BookedCallsTest {
     private static CompletableFuture<Void> call(final BerthClient client, final int calls) {
         final InvocationFuture call =
                 client.invoke(
-                        Fleet.TENANT + "/brief",
+                        TENANT + "/brief",
                         NO_TIME,
                         InvokeOptions.defaults().withDeadline(Duration.ofSeconds(20)));
         return call.thenCompose(

@@ -1,5 +1,8 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,12 +12,10 @@ import io.berth.client.AdminClient;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
-import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.RejectReason;
 import java.nio.charset.StandardCharsets;
@@ -28,9 +29,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an operator sees and sets of bookings, on a real cell. */
+/** What an operator sees and sets of bookings, on a real cluster. */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 @Timeout(180)
 class BookingCommandsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -43,13 +44,9 @@ class BookingCommandsTest {
 
     @Test
     void shouldShowAndSteerBookingsAndCountEveryCall() throws Exception {
-        try (Fleet fleet = Fleet.start(1);
-                AdminClient admin = AdminClient.connect(fleet.cluster.ingress(), LIMIT);
-                BerthClient client =
-                        BerthClient.connect(
-                                new InvokeClientContext()
-                                        .ingressEndpoints(fleet.cluster.ingress())
-                                        .bookings(true))) {
+        try (TestCluster cluster = TestCluster.of(threeNodes());
+                AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT);
+                BerthClient client = cluster.newBookingClient()) {
             assertTrue(admin.setLease(LIMIT).isDone());
             assertEquals(LIMIT.toNanos(), admin.policy().lease().leaseNs());
             reserve(admin, 3);
@@ -63,36 +60,33 @@ class BookingCommandsTest {
 
             reserve(admin, 2);
             await(admin, new FunctionInfo.Bookings(BookingMode.AUTO, true, 2, 2));
-            assertEquals(1, admin.setBookings(Fleet.TENANT, NAME, BookingMode.OFF).version());
+            assertEquals(1, admin.setBookings(TENANT, NAME, BookingMode.OFF).version());
             await(admin, new FunctionInfo.Bookings(BookingMode.OFF, false, 0, 0));
 
             isOver = true;
             CompletableFuture.allOf(callers).get();
             assertTrue(Await.until(LIMIT, () -> admin.status().completed() - before == ran.get()));
-            fleet.awaitNothingHeld(LIMIT);
-            fleet.assertSound();
+            cluster.awaitNothingHeld(LIMIT);
+            cluster.assertSound();
         }
     }
 
     @Test
-    void shouldNotWaitForAnswersThatAReleasedCellNeverGives() throws Exception {
-        try (Fleet fleet =
-                        Fleet.start(
-                                Released.first()
-                                        .runNodes(new LocalClusterContext().nodes(1).workers(1)));
-                AdminClient admin = AdminClient.connect(fleet.cluster.ingress(), LIMIT);
-                AdminSession session = AdminSession.connect(fleet.cluster.handle())) {
+    void shouldNotWaitForAnswersThatAReleasedClusterNeverGives() throws Exception {
+        try (TestCluster cluster = TestCluster.of(Released.first().runNodes(oneNode()));
+                AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT);
+                AdminSession session = AdminSession.connect(cluster.local().handle())) {
             reserve(admin, 3);
 
-            assertNull(admin.describeFunction(Fleet.TENANT, NAME).bookings());
+            assertNull(admin.describeFunction(TENANT, NAME).bookings());
             assertEquals(List.of(), admin.listHeldCalls());
             assertEquals(
                     RejectReason.UNSUPPORTED_VERSION,
-                    admin.setPerSandbox(Fleet.TENANT, NAME, 2).reason());
+                    admin.setPerSandbox(TENANT, NAME, 2).reason());
             assertEquals(RejectReason.UNSUPPORTED_VERSION, admin.setLease(LIMIT).reason());
             assertEquals(
                     RejectReason.UNSUPPORTED_VERSION,
-                    admin.setBookings(Fleet.TENANT, NAME, BookingMode.ON).reason());
+                    admin.setBookings(TENANT, NAME, BookingMode.ON).reason());
             assertEquals(
                     "--bookings needs feature level 2: see berth cluster status",
                     assertThrows(Failure.class, () -> session.checkBookings("--bookings"))
@@ -101,20 +95,20 @@ class BookingCommandsTest {
     }
 
     private static void reserve(final AdminClient admin, final int slots) {
-        final FunctionSettings settings = FunctionSettings.defaults(Fleet.TENANT, NAME);
+        final FunctionSettings settings = FunctionSettings.defaults(TENANT, NAME);
         assertTrue(
                 admin.createFunction(settings.with(s -> s.reservedConcurrency = slots)).isDone());
     }
 
     private static void await(final AdminClient admin, final FunctionInfo.Bookings wanted) {
-        final Supplier<Object> shown = () -> admin.describeFunction(Fleet.TENANT, NAME).bookings();
+        final Supplier<Object> shown = () -> admin.describeFunction(TENANT, NAME).bookings();
         assertTrue(
                 Await.until(LIMIT, () -> wanted.equals(shown.get())), () -> shown.get().toString());
     }
 
     /** Call after call until it is over. */
     private CompletableFuture<Void> call(final BerthClient client) {
-        return client.invoke(Fleet.TENANT + "/" + NAME, RUN_MICROS, InvokeOptions.defaults())
+        return client.invoke(TENANT + "/" + NAME, RUN_MICROS, InvokeOptions.defaults())
                 .thenCompose(
                         result -> {
                             assertTrue(result.isOk(), result::message);

@@ -1,11 +1,15 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.productionNodes;
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.BerthClient;
-import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.ops.local.Signal;
+import io.berth.testing.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Bookings on a real cell, beside another client and without a leader. */
+/** Bookings on a real cluster, beside another client and without a leader. */
 @Tag("long")
 @Timeout(180)
 class BookingsInCompanyTest {
@@ -27,66 +31,61 @@ class BookingsInCompanyTest {
 
     @Test
     void shouldTakeTurnsForTheOnlySlot() throws Exception {
-        try (Fleet fleet = Fleet.start(1);
-                BerthClient one = booker(fleet);
-                BerthClient other = booker(fleet)) {
-            fleet.createFunction("single", Duration.ofSeconds(5), 1);
+        try (TestCluster cluster = TestCluster.of(threeNodes());
+                BerthClient one = cluster.newBookingClient();
+                BerthClient other = cluster.newBookingClient()) {
+            cluster.createFunction("single", Duration.ofSeconds(5), 1);
             final AtomicLong ofOne = new AtomicLong();
             final AtomicLong ofOther = new AtomicLong();
             final CompletableFuture<Void> first = call(one, "single", ofOne);
-            Fleet.await(DEADLINE, "calls of the first client", () -> ofOne.get() > 100);
+            eventually("calls of the first client", () -> ofOne.get() > 100);
             final CompletableFuture<Void> second = call(other, "single", ofOther);
 
             for (int turn = 0; turn < 10; turn++) {
                 final long before = ofOne.get();
                 final long otherBefore = ofOther.get();
-                Fleet.await(
+                Eventually.await(
                         DEADLINE,
-                        "calls of both clients",
+                        () -> "calls of both clients",
                         () -> ofOne.get() > before && ofOther.get() > otherBefore);
             }
             isOver.set(true);
             first.get(1, TimeUnit.MINUTES);
             second.get(1, TimeUnit.MINUTES);
-            fleet.awaitNothingHeld(DEADLINE);
-            fleet.assertSound();
+            cluster.awaitNothingHeld();
+            cluster.assertSound();
         }
     }
 
     @Test
     void shouldGoOnWhileThereIsNoLeader() throws Exception {
-        try (Fleet fleet = Fleet.start(1);
-                BerthClient client = booker(fleet)) {
-            fleet.createFunction("hot", Duration.ofSeconds(5));
+        try (TestCluster cluster = TestCluster.of(productionNodes());
+                BerthClient client = cluster.newBookingClient()) {
+            cluster.createFunction("hot", Duration.ofSeconds(5));
             final AtomicLong results = new AtomicLong();
             final CompletableFuture<Void> calls = call(client, "hot", results);
-            Fleet.await(DEADLINE, "calls", () -> results.get() > 1_000);
+            eventually("calls", () -> results.get() > 1_000);
 
-            final int leader = fleet.cluster.awaitLeader(DEADLINE);
-            fleet.cluster.node(leader).signal(Signal.KILL);
+            final int leader = cluster.local().awaitLeader(DEADLINE);
+            cluster.node(leader).signal(Signal.KILL);
             final long before = results.get();
-            fleet.awaitLeaderOtherThan(leader);
+            cluster.awaitLeaderOtherThan(leader);
             final long meanwhile = results.get() - before;
 
             isOver.set(true);
             calls.get(1, TimeUnit.MINUTES);
             assertTrue(meanwhile > 100, () -> meanwhile + " calls without a leader");
-            fleet.restartNode(leader);
-            fleet.awaitNothingHeld(DEADLINE);
-            fleet.assertSound();
+            cluster.restartNode(leader);
+            cluster.awaitNothingHeld();
+            cluster.assertSound();
         }
-    }
-
-    private static BerthClient booker(final Fleet fleet) {
-        return BerthClient.connect(
-                new InvokeClientContext().ingressEndpoints(fleet.cluster.ingress()).bookings(true));
     }
 
     /** One call after the other until it is over. */
     private CompletableFuture<Void> call(
             final BerthClient client, final String function, final AtomicLong results) {
         return client.invoke(
-                        Fleet.TENANT + "/" + function,
+                        TENANT + "/" + function,
                         NO_TIME,
                         InvokeOptions.defaults().withDeadline(DEADLINE))
                 .thenCompose(

@@ -1,6 +1,9 @@
 package io.berth.system;
 
-import static io.berth.system.Said.run;
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.threeNodes;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.code.CodeKey;
 import io.berth.concurrent.Await;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
 import io.berth.ops.local.Supervisor;
+import io.berth.testing.Output;
 import io.berth.transport.FreePorts;
 import io.berth.wire.Identity;
 import java.io.File;
@@ -30,12 +33,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of a cell whose operator has its addresses and a key, as docs/operate/recovery.md tells
- * it. Local clusters stand for the hosts: they start processes, and no command gets their
+ * The life of a cluster whose operator has its addresses and a key, as docs/operate/recovery.md
+ * tells it. Local clusters stand for the hosts: they start processes, and no command gets their
  * directories.
  */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 class ClusterByAddressTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
@@ -67,8 +70,7 @@ class ClusterByAddressTest {
             refuseAStranger();
             snapshotAndBackUp(hosts);
             restartAll(hosts);
-            Fleet.await(
-                    LIMIT,
+            eventually(
                     "a newer backup on all hosts",
                     () ->
                             hosts.nodes().stream()
@@ -96,18 +98,14 @@ class ClusterByAddressTest {
                     "berth.worker.key=" + dir.resolve("worker") + "\n",
                     StandardOpenOption.APPEND);
             host.startWorkers();
-            Fleet.await(
-                    LIMIT,
-                    "a call to run",
-                    () -> tryToAsk("invoke kept --payload 1000").code() == 0);
+            eventually("a call to run", () -> tryToAsk("invoke kept --payload 1000").code() == 0);
         }
     }
 
     private LocalCluster hosts(final int nodes, final String backupInterval) {
         return LocalCluster.create(
-                new LocalClusterContext()
+                threeNodes()
                         .nodes(nodes)
-                        .workers(1)
                         .nodeProperty(
                                 "berth.keys.operator",
                                 Identity.loadOrMake(dir.resolve("key")).publicKey().toString())
@@ -123,8 +121,7 @@ class ClusterByAddressTest {
 
     private static void awaitCode(final LocalCluster hosts, final int node) {
         final File store = hosts.node(node).directory().resolve("data/code").toFile();
-        Fleet.await(
-                LIMIT,
+        eventually(
                 "the document and zip of the layer, the current code and the former code on node "
                         + node,
                 () ->
@@ -135,27 +132,28 @@ class ClusterByAddressTest {
     private void refuseAStranger() {
         Identity.loadOrMake(dir.resolve("other"));
         for (final String command : List.of("status", "snapshot", "rolling-restart")) {
-            final Said said =
-                    run("cluster " + command, "--ingress", ingress, "--key", dir.resolve("other"));
-            assertEquals(1, said.code());
-            assertTrue(said.err().contains("the cluster refuses"), said.err());
+            final Output said =
+                    BERTH.run(
+                            "cluster " + command,
+                            "--ingress",
+                            ingress,
+                            "--key",
+                            dir.resolve("other"));
+            assertHas(said.exits(1).err(), "the cluster refuses");
         }
     }
 
     private void snapshotAndBackUp(final LocalCluster hosts) {
         ask("cluster backup --to", dir.resolve("typed"));
-        Fleet.await(
-                LIMIT,
+        eventually(
                 "a purge",
                 () ->
                         tryToAsk("cluster snapshot --purge")
                                 .out()
                                 .contains("purged the log up to position"));
         assertThrows(IOException.class, () -> hosts.control(0).purge(Long.MAX_VALUE));
-        assertEquals(
-                2,
-                run("cluster restore --from", dir.resolve("typed"), "--config", settings(hosts, 0))
-                        .code());
+        BERTH.expect(
+                2, "cluster restore --from", dir.resolve("typed"), "--config", settings(hosts, 0));
     }
 
     private void restartAll(final LocalCluster hosts) throws IOException {
@@ -163,8 +161,7 @@ class ClusterByAddressTest {
             Files.writeString(
                     settings(hosts, node), "berth.backup.keep=few\n", StandardOpenOption.APPEND);
         }
-        Fleet.await(
-                LIMIT,
+        eventually(
                 "wrong settings to be named",
                 () ->
                         tryToAsk("cluster rolling-restart")
@@ -173,18 +170,14 @@ class ClusterByAddressTest {
         replaceInSettings(hosts, "keep=few", "keep=2");
         replaceInSettings(hosts, "interval=5s", "interval=6s");
         try (Supervisor systemd = new Supervisor(hosts, line -> {}).start()) {
-            Fleet.await(LIMIT, "node 0 to be watched", () -> systemd.watches(hosts.node(0)));
+            eventually("node 0 to be watched", () -> systemd.watches(hosts.node(0)));
             awaitStatus("leads");
 
             final String out = ask("cluster rolling-restart --nodes-only").out();
 
-            assertTrue(
-                    out.contains("node-1 restarts within its process")
-                            && out.contains("restarted 3 nodes"),
-                    out);
+            assertHas(out, "node-1 restarts within its process", "restarted 3 nodes");
             assertTrue(systemd.restarts(hosts.node(0)) > 0);
-            Fleet.await(
-                    LIMIT,
+            eventually(
                     "the new settings",
                     () ->
                             hosts.nodes().stream()
@@ -195,11 +188,9 @@ class ClusterByAddressTest {
     private void restore(final LocalCluster hosts, final Path backup) {
         ingress = hosts.ingress();
         for (final int node : hosts.ids()) {
-            final Said said =
-                    run("cluster restore --from", backup, "--config", settings(hosts, node));
-            assertTrue(
-                    said.out().contains("berth cluster raise-epoch --epoch 2 --ingress " + ingress),
-                    said::toString);
+            final Output said =
+                    BERTH.run("cluster restore --from", backup, "--config", settings(hosts, node));
+            assertHas(said.out(), "berth cluster raise-epoch --epoch 2 --ingress " + ingress);
         }
         hosts.startNodes();
         hosts.awaitLeader(LIMIT);
@@ -219,13 +210,11 @@ class ClusterByAddressTest {
         IoUtil.delete(hosts.node(2).directory().resolve("data").toFile(), false);
         assertEquals(2, tryToAsk("cluster rolling-restart").code());
         hosts.node(1).stop(LIMIT);
-        Fleet.await(LIMIT, "the leader to go", () -> hosts.leader().isEmpty());
-        final Said alone = tryToAsk("cluster status");
-        assertEquals(1, alone.code());
-        assertTrue(
-                alone.out().contains("no leader")
-                        && alone.out().contains("node 2 does not answer at"),
-                alone::toString);
+        eventually("the leader to go", () -> hosts.leader().isEmpty());
+        assertHas(
+                tryToAsk("cluster status").exits(1).out(),
+                "no leader",
+                "node 2 does not answer at");
 
         final FreePorts ports = new FreePorts();
         replaceInSettings(
@@ -254,7 +243,7 @@ class ClusterByAddressTest {
     }
 
     private void awaitStatus(final String words) {
-        final Said[] last = new Said[1];
+        final Output[] last = new Output[1];
         assertTrue(
                 Await.until(
                         LIMIT,
@@ -267,24 +256,13 @@ class ClusterByAddressTest {
         assertEquals("", last[0].err());
     }
 
-    private Said ask(final String words, final Object... more) {
-        final Said said = tryToAsk(words, more);
-        assertEquals(0, said.code(), said::toString);
-        return said;
+    private Output ask(final String words, final Object... more) {
+        return tryToAsk(words, more).exits(0);
     }
 
-    private Said tryToAsk(final String words, final Object... more) {
-        return run(
-                words,
-                Stream.concat(
-                                Stream.of(more),
-                                Stream.of(
-                                        "--ingress",
-                                        ingress,
-                                        "--key",
-                                        dir.resolve("key"),
-                                        "--connect-timeout",
-                                        "60s"))
-                        .toArray());
+    private Output tryToAsk(final String words, final Object... more) {
+        return BERTH.with(
+                        "--ingress", ingress, "--key", dir.resolve("key"), "--connect-timeout=60s")
+                .run(words, more);
     }
 }

@@ -2,6 +2,7 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -10,15 +11,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("concurrent")
 @Timeout(420)
 class DeployFromCiGuideTest {
     @TempDir private Path directory;
 
     @Test
     void shouldPrintWhatThePageShows() throws Exception {
-        Installed.program("node");
-        Installed.program("curl");
-        Installed.program("jq");
+        Program.requireAll("node", "curl", "jq");
         final Path esbuild = Guide.ROOT.resolve("node_modules/esbuild/bin/esbuild");
         assumeTrue(Files.exists(esbuild), "npm ci has not been run");
         try (Guide guide = new Guide("docs/guides/deploy-from-ci.md", directory)) {

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
-@Tag("waiting")
 class DiskDrillsTest {
     private static final DrillSettings SETTINGS = DrillAssert.atRate(20);
 

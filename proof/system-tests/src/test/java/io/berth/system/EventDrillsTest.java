@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
-@Tag("concurrent")
 class EventDrillsTest {
     private static final DrillSettings SETTINGS = DrillAssert.atRate(50);
 

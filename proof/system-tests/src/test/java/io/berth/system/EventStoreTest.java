@@ -1,5 +1,6 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.threeNodes;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -27,10 +28,6 @@ import io.berth.node.control.LocalControl;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.BackupChecksums;
 import io.berth.node.storage.Checkpoints;
-import io.berth.ops.local.ClusterStarter;
-import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
-import io.berth.ops.local.LocalKeys;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeFiles;
 import io.berth.proof.events.StoreMembers;
@@ -58,8 +55,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -80,27 +76,18 @@ class EventStoreTest {
 
     @TempDir static Path home;
 
-    private static Harness harness;
+    @AutoClose private static TestCluster cluster;
     private static StoreMembers members;
     private static EventClient store;
 
     @BeforeAll
     static void start() {
-        final LocalCluster cluster =
-                LocalCluster.create(new LocalClusterContext().nodes(3).workers(1).eventMembers(3));
-        harness = new Harness(line -> {}, cluster);
-        new ClusterStarter(harness.own(cluster), line -> {})
-                .start(cell -> new LocalKeys(cluster).setUp(cell, true));
-        members = new StoreMembers(harness);
+        cluster = TestCluster.requiringKeys(threeNodes().eventMembers(3));
+        members = new StoreMembers(cluster);
         store = members.client();
-        harness.operator().createFunction(FunctionSettings.defaults("shop", "f"));
-        harness.operator().createFunction(FunctionSettings.defaults("shop", "waits"));
+        cluster.operator().createFunction(FunctionSettings.defaults("shop", "f"));
+        cluster.operator().createFunction(FunctionSettings.defaults("shop", "waits"));
         store.pause("shop", "waits", true);
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.close(harness);
     }
 
     private static NewEvent event(final String function, final byte[] payload) {
@@ -110,7 +97,7 @@ class EventStoreTest {
     private static EventClient clientOf(
             final String name, final KeyRole role, final String tenant) {
         final Path file = home.resolve(name);
-        harness.newOperator()
+        cluster.newOperator()
                 .changeKeys(
                         KeyOrder.add(
                                 Grant.of(
@@ -119,9 +106,8 @@ class EventStoreTest {
                                         role,
                                         tenant)));
         final EventClient client =
-                new EventClient(
-                        new ClusterHandle(harness.cluster().ingress(), file), Harness.LIMIT);
-        harness.await(
+                new EventClient(new ClusterHandle(cluster.ingress(), file), Harness.LIMIT);
+        cluster.await(
                 "the key to be known",
                 () ->
                         client.submit(NewEvent.of(Target.of(tenant, "absent"), new byte[0])).join()
@@ -147,7 +133,7 @@ class EventStoreTest {
         final NewEvent event = NewEvent.of(FUNCTION, "0".getBytes(UTF_8));
         assertEquals(Outcome.NOT_ALLOWED, stranger.submit(event).join());
         assertEquals(Outcome.OK, caller.submit(event).join());
-        harness.await(
+        cluster.await(
                 "the event to run",
                 () -> caller.find("shop", event.id()).orElseThrow().state() == EventState.DONE);
         assertEquals(Optional.empty(), stranger.find("other", event.id()));
@@ -168,12 +154,11 @@ class EventStoreTest {
                                                 UsageReport.End.RUNNING,
                                                 List.of())));
         final AnyNode asStranger =
-                new AnyNode(
-                        harness.cluster().ingress(), () -> Identity.load(home.resolve("stranger")));
+                new AnyNode(cluster.ingress(), () -> Identity.load(home.resolve("stranger")));
         assertEquals(List.of(), new ActivityQuery("other", "").ask(asStranger).versions());
         assertThrows(ControlException.class, () -> new ActivityQuery("shop", "").ask(asStranger));
         assertThrows(ControlException.class, () -> new ActivityQuery("", "").ask(asStranger));
-        harness.await("the run to be metered", () -> meteredRequests() > 0);
+        cluster.await("the run to be metered", () -> meteredRequests() > 0);
         assertRefused(() -> stranger.sources().mappings("shop"));
         assertRefused(
                 () ->
@@ -187,8 +172,8 @@ class EventStoreTest {
                                                 List.of("other"),
                                                 Map.of())));
         assertRefused(() -> caller.cancel("shop", List.of(event.id())));
-        harness.operator().changeKeys(KeyOrder.withdraw("caller", false));
-        harness.await(
+        cluster.operator().changeKeys(KeyOrder.withdraw("caller", false));
+        cluster.await(
                 "the key to be revoked", () -> caller.submit(event).join() == Outcome.NOT_ALLOWED);
     }
 
@@ -233,7 +218,7 @@ class EventStoreTest {
                         "token",
                         ""));
         members.kill(List.of(members.leader()));
-        harness.await(
+        cluster.await(
                 "the schedule to fire",
                 () -> store.schedule("shop", "default", "once").orElseThrow().fired() == 1);
         members.startAll();
@@ -304,7 +289,7 @@ class EventStoreTest {
     private static String awaitCondition(final NewEvent event) {
         final Supplier<String> condition =
                 () -> store.find("shop", event.id()).orElseThrow().condition();
-        harness.await("the event to end", () -> !condition.get().isEmpty());
+        cluster.await("the event to end", () -> !condition.get().isEmpty());
         return condition.get();
     }
 
@@ -317,7 +302,7 @@ class EventStoreTest {
                         .toList();
         backlog.forEach(event -> assertEquals(Outcome.OK, store.submit(event).join()));
         members.snapshot();
-        harness.await(
+        cluster.await(
                 "all members to store the backlog",
                 () -> members.all().stream().allMatch(member -> payloadFileMb(member) >= 36));
 
@@ -327,10 +312,10 @@ class EventStoreTest {
 
         store.cancel("shop", backlog.stream().map(NewEvent::id).toList());
 
-        harness.await("the leader to free its disk", () -> payloadFileMb(leader) < 32);
+        cluster.await("the leader to free its disk", () -> payloadFileMb(leader) < 32);
         // The leader needs no more snapshots, so this follower has to ask for them.
         members.startAll();
-        harness.await(
+        cluster.await(
                 "all members to free their disks",
                 () -> members.all().stream().allMatch(member -> payloadFileMb(member) < 32));
     }
@@ -347,7 +332,7 @@ class EventStoreTest {
         store.pause("shop", "f", false);
 
         assertEquals("Success", awaitCondition(event));
-        harness.await(
+        cluster.await(
                 "the member to repair itself",
                 () -> NodeRepair.lastRepairS(NodeFiles.data(leader)) > 0);
         members.startAll();
@@ -373,7 +358,7 @@ class EventStoreTest {
                 List.of("PayloadDamaged", "Success"),
                 List.of(awaitCondition(lost), awaitCondition(intact)));
         assertTrue(BackupChecksums.verifyState(home.resolve("before")));
-        harness.await(
+        cluster.await(
                 "the damaged file to be replaced",
                 () -> payloadFiles(member).stream().map(File::getName).noneMatch(damaged::equals));
         control.backup(home.resolve("after"));
@@ -402,10 +387,6 @@ class EventStoreTest {
     }
 
     private static void resizeToOneMember() {
-        final Said said =
-                Said.run(
-                        "cluster resize --nodes 3 --event-members 1 --dir",
-                        harness.cluster().directory());
-        assertEquals(0, said.code(), said::toString);
+        cluster.berth().ok("cluster resize --nodes 3 --event-members 1");
     }
 }

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,21 +9,25 @@ import io.berth.code.Archive;
 import io.berth.code.FileTrees;
 import io.berth.code.SourceTree;
 import io.berth.concurrent.Await;
-import io.berth.ops.BerthCommand;
+import io.berth.testing.Berth;
+import io.berth.testing.Output;
+import io.berth.testing.Program;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From a directory to a result, by commands alone, on the one cell that the first run starts. */
+/**
+ * From a directory to a result, by commands alone, on the one cluster that the first run starts.
+ */
 @Tag("long")
 @Timeout(300)
 @Tag("concurrent")
@@ -30,30 +36,23 @@ class ExamplesTest {
     private static final Duration LIMIT = Duration.ofSeconds(120);
     private static final String IBAN = "GB82WEST12345698765432";
 
-    @TempDir private static Path cell;
+    @TempDir private static Path cluster;
+    private static Berth berth;
+
     @TempDir private Path dir;
+
+    @BeforeAll
+    static void chooseCluster() {
+        berth = BERTH.with("--dir", cluster);
+    }
 
     @AfterAll
     static void stop() {
-        tryTo("cluster stop");
-    }
-
-    private static Said tryTo(final String words, final Object... more) {
-        return Said.run(words, Stream.concat(Stream.of(more), Stream.of("--dir", cell)).toArray());
-    }
-
-    private static Said berth(final String words, final Object... more) {
-        final Said said = tryTo(words, more);
-        assertEquals(0, said.code(), said::toString);
-        return said;
+        berth.run("cluster stop");
     }
 
     private static String result(final String words, final Object... more) {
-        return berth(words, more).out().replaceAll("[\\s\"]", "");
-    }
-
-    private static void assertHas(final String text, final String part) {
-        assertTrue(text.contains(part), text);
+        return berth.ok(words, more).replaceAll("[\\s\"]", "");
     }
 
     /** A copy of an example, after its own tests have passed and said so. */
@@ -66,60 +65,45 @@ class ExamplesTest {
                         .file(),
                 copy,
                 bytes -> {});
-        final Path log = dir.resolve("log");
-        final Process process =
-                new ProcessBuilder(command)
-                        .directory(copy.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
-        try {
-            assertEquals(0, process.waitFor(), Files.readString(log));
-        } finally {
-            process.destroyForcibly();
-        }
-        assertHas(Files.readString(log), verdict);
+        Program.of("", List.of(command)).in(copy).run().exits(0).has(verdict);
         return copy;
     }
 
     @Test
     void shouldRunPythonAndShowItsLogAndErrors() throws Exception {
-        Installed.program("python3");
+        Program.require("python3");
         final Path code = tested("python", "Ran 2 tests", "python3", "-m", "unittest");
 
         assertEquals("{words:3,top:{a:2,b:1}}", result("run", code, "{\"text\": \"a b A\"}"));
-        final String again = berth("run", code).err();
-        assertHas(again, "nothing changed");
-        assertHas(again, "counted 0 words");
-        assertHas(again, "berth cluster stop --dir " + cell);
-        final Said failed = tryTo("run", code, "{\"text\": 7}");
-        assertEquals(1, failed.code());
-        assertHas(failed.err(), "raise ValueError");
-        assertHas(tryTo("run --label gpu", code).err(), "NOT_RUN(NO_LABELLED_WORKER)");
+        final String again = berth.expect(0, "run", code).err();
+        assertHas(
+                again, "nothing changed", "counted 0 words", "berth cluster stop --dir " + cluster);
+        assertHas(berth.expect(1, "run", code, "{\"text\": 7}").err(), "raise ValueError");
+        assertHas(berth.run("run --label gpu", code).err(), "NOT_RUN(NO_LABELLED_WORKER)");
     }
 
     @Test
     void shouldTakeAPayloadEitherWayAndNameTheNextStep() throws Exception {
-        Installed.program("python3");
+        Program.require("python3");
         final Path file = dir.resolve("slip.py");
         Files.writeString(file, "def handler(event, context): yield 'x' * event");
         assertEquals("xx", result("run --payload 2", file));
         assertEquals("xxx", result("invoke slip 3"));
-        assertHas(tryTo("invoke slip 3 --payload 2").err(), "give only one of");
-        assertHas(tryTo("run --payload 2", file, "3").err(), "give only one of");
-        assertHas(tryTo("run", file, "7000000").err(), "berth invoke --stream");
+        assertHas(berth.run("invoke slip 3 --payload 2").err(), "give only one of");
+        assertHas(berth.run("run --payload 2", file, "3").err(), "give only one of");
+        assertHas(berth.run("run", file, "7000000").err(), "berth invoke --stream");
 
         Files.writeString(file, "import time\ndef handler(event, context): time.sleep(60)");
-        assertHas(tryTo("run --timeout 100ms", file).err(), "its setting --timeout");
-        assertHas(tryTo("invoke slip --deadline 1ms").err(), "--deadline lets");
+        assertHas(berth.run("run --timeout 100ms", file).err(), "its setting --timeout");
+        assertHas(berth.run("invoke slip --deadline 1ms").err(), "--deadline lets");
 
         Files.writeString(file, "1 / 0\ndef handler(event, context): pass");
-        assertHas(tryTo("run", file).err(), "berth logs default/slip");
+        assertHas(berth.run("run", file).err(), "berth logs default/slip");
     }
 
     @Test
     void shouldRunNodeAndChangeOnlyWhatIsGiven() throws Exception {
-        Installed.program("node");
+        Program.require("node");
         final Path code = tested("node", "pass 2", "node", "--test");
         final Path env =
                 Files.writeString(dir.resolve("env"), "BASE_URL=x://file/\r\nTOKEN=hush\r\n");
@@ -132,51 +116,53 @@ class ExamplesTest {
                         code,
                         "{\"title\": \"A b\"}"));
         assertHas(
-                berth("functions update node --env BASE_URL=x://new/ --code", code).out(),
+                berth.ok("functions update node --env BASE_URL=x://new/ --code", code),
                 "is at revision 2");
         final Path report = dir.resolve("node.json");
         assertHas(result("functions describe node --json", report), "revision2");
         assertHas(Files.readString(report), "\"version\"");
-        assertHas(berth("functions set node --label", "").out(), "nothing changed");
+        assertHas(berth.ok("functions set node --label", ""), "nothing changed");
         assertHas(result("functions describe node"), "labelsruntime=node");
         assertHas(result("invoke node --payload {}"), "x://new/untitled");
         assertHas(result("functions describe node"), "environmentBASE_URL=***,TOKEN=***");
         assertHas(
-                berth("functions update node --unset-env BASE_URL").out(),
+                berth.ok("functions update node --unset-env BASE_URL"),
                 "changed: variable BASE_URL");
         assertHas(result("functions describe node --show-env"), "environmentTOKEN=hush");
-        assertHas(berth("functions create default/node --memory 256").err(), "keeps its code");
+        assertHas(
+                berth.expect(0, "functions create default/node --memory 256").err(),
+                "keeps its code");
         assertHas(result("invoke default/node --payload {}"), "slug:untitled");
-        assertHas(berth("functions create node --synthetic").out(), "kind is SYNTHETIC");
-        assertHas(berth("functions create shop/hello").err(), "'hello' of tenant shop");
-        berth("functions describe hello --tenant shop");
-        berth("functions create shop/hello --tenant default");
-        assertHas(berth("functions delete shop/hello").out(), "default/shop/hello");
+        assertHas(berth.ok("functions create node --synthetic"), "kind is SYNTHETIC");
+        assertHas(berth.expect(0, "functions create shop/hello").err(), "'hello' of tenant shop");
+        berth.ok("functions describe hello --tenant shop");
+        berth.ok("functions create shop/hello --tenant default");
+        assertHas(berth.ok("functions delete shop/hello"), "default/shop/hello");
 
-        final Said created = berth("functions url shop/hello");
+        final Output created = berth.expect(0, "functions url shop/hello");
         assertHas(created.err(), "is public");
         final String url = created.out().strip();
         assertHas(url, "/url/shop/hello/");
         assertEquals(url, result("functions url shop/hello --auth iam"));
-        assertHas(berth("functions describe shop/hello").out(), url + " (needs an access key)");
-        berth("functions url shop/hello --delete");
+        assertHas(berth.ok("functions describe shop/hello"), url + " (needs an access key)");
+        berth.ok("functions url shop/hello --delete");
         assertHas(result("functions describe shop/hello"), "URLsnone");
 
-        assertHas(berth("functions recursion shop/hello").out(), "are stopped");
-        berth("functions recursion shop/hello Allow");
-        assertHas(berth("functions recursion shop/hello").out(), "are allowed");
+        assertHas(berth.ok("functions recursion shop/hello"), "are stopped");
+        berth.ok("functions recursion shop/hello Allow");
+        assertHas(berth.ok("functions recursion shop/hello"), "are allowed");
     }
 
     @Test
     void shouldRunAShellScriptAlsoFromABackup() throws Exception {
-        Installed.program("curl");
+        Program.require("curl");
         final String checksum = result("run", tested("shell", "sha256", "./test.sh"), "abc");
         assertHas(checksum, "{bytes:3,sha256:ba7816bf");
 
-        berth("cluster backup --to", dir.resolve("backup"));
-        berth("cluster stop");
-        FileTrees.delete(cell.resolve("node-0/data/code"));
-        berth("cluster restore --settle 0ms --from", dir.resolve("backup"));
+        berth.ok("cluster backup --to", dir.resolve("backup"));
+        berth.ok("cluster stop");
+        FileTrees.delete(cluster.resolve("node-0/data/code"));
+        berth.ok("cluster restore --settle 0ms --from", dir.resolve("backup"));
 
         assertEquals(checksum, result("invoke shell --payload abc"));
     }
@@ -199,9 +185,9 @@ class ExamplesTest {
         final Path jar = code.resolve("target/iban.jar");
 
         assertEquals("{valid:true}", result("run", code, IBAN));
-        berth("functions create apart --isolated --handler", jar + "#com.example.IbanCheck");
-        berth("functions create moved --handler", jar + "#com.example.IbanCheck");
-        assertHas(berth("functions update moved --isolated").out(), "kind is PROCESS, was HANDLER");
+        berth.ok("functions create apart --isolated --handler", jar + "#com.example.IbanCheck");
+        berth.ok("functions create moved --handler", jar + "#com.example.IbanCheck");
+        assertHas(berth.ok("functions update moved --isolated"), "kind is PROCESS, was HANDLER");
         Files.delete(jar);
         assertEquals("{valid:true}", result("invoke apart --payload", IBAN));
         assertEquals("{valid:false}", result("invoke moved --payload", IBAN + 1));
@@ -226,21 +212,10 @@ class ExamplesTest {
 
     @Test
     void shouldRunAgainOnEachChangeAlsoAfterAMistake() throws Exception {
-        Installed.program("python3");
+        Program.require("python3");
         final Path file = dir.resolve("live.py");
         final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream to = new PrintStream(said, true);
-        final Thread watch =
-                new Thread(
-                        () ->
-                                BerthCommand.execute(
-                                        to,
-                                        to,
-                                        "run",
-                                        file.toString(),
-                                        "--watch",
-                                        "--dir",
-                                        cell.toString()));
+        final Thread watch = new Thread(() -> berth.runPrinting(said, "run --watch", file));
         Files.createFile(file);
         watch.start();
         try {

@@ -1,6 +1,7 @@
 package io.berth.system;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.parse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,25 +13,16 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.client.PolicyInfo;
 import io.berth.json.Json;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.BookingMode;
-import io.berth.system.lambda.LambdaCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Http;
+import io.berth.testing.Zip;
 import io.berth.wire.Qualifier;
 import io.berth.wire.Route;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,28 +39,27 @@ class FunctionChangesTest {
     private static final int TABLE_SIZE = Qualifier.MAX_VERSIONS + 8;
 
     private static final String FUNCTIONS = "/2015-03-31/functions";
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private LambdaCluster cell;
+    private TestCluster cluster;
+    private Berth berth;
     private AdminClient admin;
 
     @ParameterizedTest(name = "released nodes: {0}")
     @ValueSource(booleans = {false, true})
     void shouldApplyAllPartsOfAChangeOrNone(final boolean isReleased) throws Exception {
         final LocalClusterContext context =
-                new LocalClusterContext()
-                        .nodes(1)
+                oneNode()
                         .workers(0)
                         .frontEnds(1)
                         .nodeProperty("berth.cell.max.functions", Integer.toString(TABLE_SIZE));
-        try (LambdaCluster started =
-                        new LambdaCluster(
+        try (TestCluster started =
+                        TestCluster.of(
                                 isReleased
                                         ? Released.afterFirst().get(0).runNodes(context)
                                         : context);
-                AdminClient client = AdminClient.connect(started.cluster().ingress(), LIMIT)) {
-            cell = started;
+                AdminClient client = AdminClient.connect(started.ingress(), LIMIT)) {
+            cluster = started;
+            berth = started.berthByAddress();
             admin = client;
             assertEquals(isReleased, admin.featureLevel() == 2);
             send(
@@ -100,7 +91,7 @@ class FunctionChangesTest {
     }
 
     private void assertCommandSetsAllParts() {
-        berth(0, "functions set f --memory 256 --per-sandbox 4 --bookings off --reserved 2");
+        berth.ok("functions set f --memory 256 --per-sandbox 4 --bookings off --reserved 2");
 
         final FunctionInfo function = admin.describeFunction("default", "f");
         assertEquals(
@@ -112,13 +103,13 @@ class FunctionChangesTest {
     }
 
     private void assertRefusedAliasCommandsChangeNothing() {
-        berth(1, "functions alias f live 1 --provisioned 3");
+        berth.expect(1, "functions alias f live 1 --provisioned 3");
         assertNull(versions().find("live"));
 
         for (int i = 0; i < Qualifier.MAX_ALIASES; i++) {
             assertTrue(admin.versions().setAlias(versions(), "a" + i, Route.to(1)).isDone());
         }
-        berth(1, "functions publish f --alias live");
+        berth.expect(1, "functions publish f --alias live");
         assertNull(versions().find("2"));
     }
 
@@ -157,15 +148,15 @@ class FunctionChangesTest {
     }
 
     private void assertAliasCommandChangesBothParts() {
-        berth(0, "functions alias f a0 2 --provisioned 2");
+        berth.ok("functions alias f a0 2 --provisioned 2");
         final Qualifier both = versions().find("a0");
         assertEquals(List.of(Route.to(2), 2), List.of(both.route(), both.provisioned()));
 
-        berth(1, "functions alias f a0 1 --provisioned 3");
-        berth(1, "functions alias f a0 9999 --provisioned 0");
+        berth.expect(1, "functions alias f a0 1 --provisioned 3");
+        berth.expect(1, "functions alias f a0 9999 --provisioned 0");
         assertEquals(both, versions().find("a0"));
 
-        berth(0, "functions alias f a0 latest --provisioned 0");
+        berth.ok("functions alias f a0 latest --provisioned 0");
         final Qualifier latest = versions().find("a0");
         assertEquals(List.of(Route.to(0), 0), List.of(latest.route(), latest.provisioned()));
     }
@@ -181,31 +172,29 @@ class FunctionChangesTest {
             assertTrue(admin.versions().setAlias(read, "a" + i, Route.to(0)).isDone());
         }
 
-        berth(1, "functions publish g --alias live");
+        berth.expect(1, "functions publish g --alias live");
         final FunctionVersions undone = admin.versions().read("default", "g");
         assertEquals(List.of(1, 2), List.of(undone.versions().size(), undone.nextVersion()));
 
-        berth(0, "functions publish g");
-        berth(1, "functions publish g --alias live");
+        berth.ok("functions publish g");
+        berth.expect(1, "functions publish g --alias live");
         assertEquals(2, admin.versions().read("default", "g").versions().size());
     }
 
     /** The cluster accepts the bounds of what the command accepts, so it refuses no later step. */
     private void assertRefusedPolicyChangesNothing() {
         final PolicyInfo before = admin.policy();
-        berth(2, "policy set --lease 20s --max-payload 1k --keep-log 1 --best-of 65");
-        berth(2, "policy set --lease 20s --max-payload 1k --snapshot-interval 59s");
-        berth(2, "policy set --lease 20s --max-payload 7MB");
-        berth(2, "policy set --lease 31s --max-payload 1k");
+        berth.expect(2, "policy set --lease 20s --max-payload 1k --keep-log 1 --best-of 65");
+        berth.expect(2, "policy set --lease 20s --max-payload 1k --snapshot-interval 59s");
+        berth.expect(2, "policy set --lease 20s --max-payload 7MB");
+        berth.expect(2, "policy set --lease 31s --max-payload 1k");
         assertEquals(before, admin.policy());
 
-        berth(
-                0,
+        berth.ok(
                 "policy set --max-payload 0 --snapshot-log 1 --snapshot-interval 1m --keep-log 0 --best-of 1"
                         + " --high-load 0 --unreserved-floor 0 --scale-up 1 --scale-up-period 1ms --provision 1"
                         + " --provision-period 1ms --quantum 1 --standing-queue 1ms --suspect-after 1 --suspect-for 1ms");
-        berth(
-                0,
+        berth.ok(
                 "policy set --lease 30s --max-payload 6MB --snapshot-log 1048576 --snapshot-interval 168h"
                         + " --keep-log 1048576 --best-of 64 --high-load 1000 --unreserved-floor 2147483647"
                         + " --scale-up 1000000 --scale-up-period 1h --provision 1000000 --provision-period 1h"
@@ -216,38 +205,13 @@ class FunctionChangesTest {
         return admin.versions().read("default", "f");
     }
 
-    private void berth(final int exitCode, final String line) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(said, true, UTF_8);
-        final String[] words = (line + " --ingress " + cell.cluster().ingress()).split(" ");
-        assertEquals(exitCode, BerthCommand.execute(out, out, words), said::toString);
-    }
-
     private JsonNode send(
-            final int status, final String method, final String path, final Object body)
-            throws Exception {
-        final HttpResponse<String> response =
-                HTTP.send(
-                        HttpRequest.newBuilder(URI.create(cell.url(0) + path))
-                                .timeout(LIMIT)
-                                .method(
-                                        method,
-                                        HttpRequest.BodyPublishers.ofByteArray(
-                                                body == null ? new byte[0] : Json.bytes(body)))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
-        assertEquals(status, response.statusCode(), response.body());
-        return Json.MAPPER.readTree(response.body());
+            final int status, final String method, final String path, final Object body) {
+        final byte[] json = body == null ? new byte[0] : Json.bytes(body);
+        return parse(Http.request(method, cluster.url(0) + path, json).expect(status));
     }
 
-    private static String zip(final String result) throws IOException {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            final ZipEntry entry = new ZipEntry("app.py");
-            entry.setTime(0);
-            zip.putNextEntry(entry);
-            zip.write(("handler = lambda event, context: '" + result + "'\n").getBytes(UTF_8));
-        }
-        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    private static String zip(final String result) {
+        return Zip.of("app.py", "handler = lambda event, context: '" + result + "'\n").base64();
     }
 }

@@ -1,14 +1,20 @@
 package io.berth.system;
 
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.warmup.WarmUpSettings;
+import io.berth.config.JdkAccess;
 import io.berth.ops.local.LocalCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Output;
+import io.berth.testing.Program;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +40,8 @@ public final class Guide implements AutoCloseable {
     /** The root of the repository. */
     public static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
+    private static final String CLASS_PATH =
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(sh|text)\n(.*?)^```$");
 
     private final Path directory;
@@ -47,10 +55,15 @@ public final class Guide implements AutoCloseable {
         this.page = Files.readString(ROOT.resolve(page));
         this.directory = directory;
         programs = Files.createDirectories(directory.resolve(".programs"));
+        final String arguments = String.join("' '", Berth.childArguments(directory));
         program(
                 "berth",
-                BerthProcess.of(directory).command().stream()
-                        .collect(Collectors.joining("' '", "exec '", "' \"$@\"")));
+                "exec '%s/bin/java' %s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' '%s' \"$@\""
+                        .formatted(
+                                System.getProperty("java.home"),
+                                JdkAccess.FLAG,
+                                CLASS_PATH,
+                                arguments));
     }
 
     /** Puts a shell script on the path, for example in place of a program that needs a network. */
@@ -82,7 +95,7 @@ public final class Guide implements AutoCloseable {
     }
 
     /** Runs the page, which must show this many outputs, so that none is overlooked. */
-    public void run(final int outputs) throws IOException, InterruptedException {
+    public void run(final int outputs) throws IOException {
         final StringBuilder script = new StringBuilder();
         final Map<Path, String> expected = new LinkedHashMap<>();
         Path output = null;
@@ -123,7 +136,7 @@ public final class Guide implements AutoCloseable {
                         .collect(Collectors.joining(".*?")));
     }
 
-    private void runInShell(final String script) throws IOException, InterruptedException {
+    private void runInShell(final String script) {
         // The trace has a descriptor of its own, so that it cannot pass for a command's output.
         final String prologue =
                 """
@@ -132,13 +145,16 @@ public final class Guide implements AutoCloseable {
                 trap 'set +x; cat "$OUTPUT_OF_BLOCK" >&9; kill $(jobs -p) 2>/dev/null || true' EXIT
                 set -euxo pipefail
                 """;
-        final Path trace = directory.resolve(".trace");
-        final ProcessBuilder builder =
-                new ProcessBuilder("bash", "-c", prologue + script)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(trace.toFile());
-        final Map<String, String> environment = builder.environment();
+        final Output shell =
+                Program.of("bash -c", prologue + script)
+                        .in(directory)
+                        .environment(this::setVariables)
+                        .within(Duration.ofMinutes(10))
+                        .run();
+        assertEquals(0, shell.code(), shell.text());
+    }
+
+    private void setVariables(final Map<String, String> environment) {
         environment
                 .keySet()
                 .removeIf(
@@ -148,14 +164,6 @@ public final class Guide implements AutoCloseable {
         environment.put("TMPDIR", directory.toString());
         environment.put("PATH", programs + ":" + environment.get("PATH"));
         environment.putAll(variables);
-        final Process shell = builder.start();
-        try {
-            shell.getOutputStream().close();
-            assertEquals(0, shell.waitFor(), Files.readString(trace));
-        } finally {
-            shell.descendants().forEach(ProcessHandle::destroyForcibly);
-            shell.destroyForcibly();
-        }
     }
 
     @Override
@@ -169,6 +177,6 @@ public final class Guide implements AutoCloseable {
                             .distinct()
                             .toList();
         }
-        clusters.forEach(cluster -> Said.run("cluster stop --dir", cluster));
+        clusters.forEach(cluster -> BERTH.run("cluster stop --dir", cluster));
     }
 }

@@ -1,7 +1,7 @@
 package io.berth.system;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +34,6 @@ class GuideTest {
         final String message =
                 assertThrows(AssertionError.class, () -> run("expr 40 + 2; false; echo a", "42"))
                         .getMessage();
-        assertTrue(message.contains("+ false") && message.contains("42"), message);
+        assertHas(message, "+ false", "42");
     }
 }

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,26 +11,25 @@ import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.ops.admin.AdminSession;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.testing.Zip;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Java function from a jar, called through the whole path. */
 @Tag("long")
 @Tag("concurrent")
+@ExtendWith(SharedCluster.class)
 class HandlerFunctionTest {
     private static final String SOURCE =
             """
@@ -47,49 +48,46 @@ class HandlerFunctionTest {
     @TempDir Path directory;
 
     @Test
-    void shouldReturnFailAndTimeOutAsTheHandlerDoes() throws Exception {
+    void shouldReturnFailAndTimeOutAsTheHandlerDoes(final TestCluster cluster) throws Exception {
         final Path jar = jar();
-        try (Fleet fleet = Fleet.start(1)) {
-            try (AdminSession operator = fleet.operator()) {
-                operator.createFunction(
-                        new FunctionSettings(
-                                Fleet.TENANT,
-                                "echo",
-                                SandboxKind.HANDLER,
-                                jar + "#example.Echo",
-                                TimeUnit.SECONDS.toNanos(1),
-                                TimeUnit.MINUTES.toNanos(10),
-                                TimeUnit.MILLISECONDS.toNanos(100),
-                                128,
-                                FunctionSettings.NONE_RESERVED,
-                                100));
-            }
-            final byte[] large = new byte[65_536];
-            Arrays.fill(large, (byte) 7);
-            final InvocationResult echoed = call(fleet, large);
-            assertTrue(echoed.isOk(), echoed::toString);
-            assertArrayEquals(large, echoed.payload());
+        cluster.createFunction(
+                new FunctionSettings(
+                        TENANT,
+                        "echo",
+                        SandboxKind.HANDLER,
+                        jar + "#example.Echo",
+                        TimeUnit.SECONDS.toNanos(1),
+                        TimeUnit.MINUTES.toNanos(10),
+                        TimeUnit.MILLISECONDS.toNanos(100),
+                        128,
+                        FunctionSettings.NONE_RESERVED,
+                        100));
+        final byte[] large = new byte[65_536];
+        Arrays.fill(large, (byte) 7);
+        final InvocationResult echoed = call(cluster, large);
+        assertTrue(echoed.isOk(), echoed::toString);
+        assertArrayEquals(large, echoed.payload());
 
-            final InvocationResult failed = call(fleet, new byte[4]);
-            assertEquals(ClientEnd.RAN, failed.end());
-            assertEquals(EndReason.FUNCTION_ERROR, failed.reason());
-            assertTrue(failed.text().contains("four"), failed::text);
+        final InvocationResult failed = call(cluster, new byte[4]);
+        assertEquals(ClientEnd.RAN, failed.end());
+        assertEquals(EndReason.FUNCTION_ERROR, failed.reason());
+        assertHas(failed.text(), "four");
 
-            final InvocationResult late = call(fleet, new byte[5]);
-            assertEquals(ClientEnd.RAN, late.end());
-            assertEquals(EndReason.TIMED_OUT, late.reason());
+        final InvocationResult late = call(cluster, new byte[5]);
+        assertEquals(ClientEnd.RAN, late.end());
+        assertEquals(EndReason.TIMED_OUT, late.reason());
 
-            // The sandbox that timed out is not used again; another one is.
-            assertTrue(call(fleet, "Ada".getBytes(StandardCharsets.UTF_8)).isOk());
-            fleet.awaitNothingHeld(Duration.ofSeconds(20));
-            fleet.assertSound();
-        }
+        // The sandbox that timed out is not used again; another one is.
+        assertTrue(call(cluster, "Ada".getBytes(StandardCharsets.UTF_8)).isOk());
+        cluster.awaitNothingHeld();
+        cluster.assertSound();
     }
 
-    private static InvocationResult call(final Fleet fleet, final byte[] payload) throws Exception {
-        return fleet.client()
+    private static InvocationResult call(final TestCluster cluster, final byte[] payload)
+            throws Exception {
+        return cluster.client()
                 .invoke(
-                        Fleet.TENANT + "/echo",
+                        TENANT + "/echo",
                         payload,
                         InvokeOptions.defaults().withDeadline(Duration.ofSeconds(30)))
                 .get(40, TimeUnit.SECONDS);
@@ -112,13 +110,7 @@ class HandlerFunctionTest {
                                 directory.toString(),
                                 source.toString());
         assertEquals(0, result, "the function does not compile");
-        final Path jar = directory.resolve("echo.jar");
-        try (OutputStream file = Files.newOutputStream(jar);
-                JarOutputStream out = new JarOutputStream(file)) {
-            out.putNextEntry(new JarEntry("example/Echo.class"));
-            Files.copy(directory.resolve("example/Echo.class"), out);
-            out.closeEntry();
-        }
-        return jar;
+        final String file = "example/Echo.class";
+        return new Zip().add(file, directory.resolve(file)).writeTo(directory.resolve("echo.jar"));
     }
 }

@@ -4,6 +4,8 @@ import static io.berth.system.LoopbackHosts.EVENTS;
 import static io.berth.system.LoopbackHosts.LIMIT;
 import static io.berth.system.LoopbackHosts.NODE;
 import static io.berth.system.LoopbackHosts.WORKER;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -222,9 +224,7 @@ class HostReplacementTest {
                                                 informed.get(2).id,
                                                 hosts.newAddress(),
                                                 Identity.generate().publicKey()));
-        assertTrue(
-                refusal.getMessage().contains("needs a leader and a majority"),
-                refusal::getMessage);
+        assertHas(refusal.getMessage(), "needs a leader and a majority");
 
         FileTrees.delete(missing.data(NODE).resolve(RosterFile.NAME));
         final Host leader = hosts.awaitLeader(NODE, running.subList(0, 3));
@@ -251,7 +251,7 @@ class HostReplacementTest {
         final Host survivor = hosts.nodes.get(0);
         replaceNode(2);
         final Path backup = home.resolve("backup");
-        LoopbackHosts.berth(
+        BERTH.ok(
                 "cluster backup --ingress " + hosts.ingress(),
                 "--key",
                 hosts.original.keyFile(),
@@ -259,8 +259,7 @@ class HostReplacementTest {
                 backup);
         hosts.nodes.forEach(Host::kill);
         for (final Host host : hosts.nodes) {
-            LoopbackHosts.berth(
-                    "cluster restore", "--from", backup, "--config", host.settings(NODE));
+            BERTH.ok("cluster restore", "--from", backup, "--config", host.settings(NODE));
             assertSettingsAloneApply(host);
             host.start(NODE);
         }
@@ -272,7 +271,7 @@ class HostReplacementTest {
         hosts.nodes.forEach(host -> host.signal("TERM"));
         hosts.nodes.forEach(host -> host.awaitExit(NODE));
         for (final Host host : hosts.nodes) {
-            LoopbackHosts.berth(
+            BERTH.ok(
                     "cluster resize --nodes 1",
                     "--transfer",
                     home.resolve("transfer"),

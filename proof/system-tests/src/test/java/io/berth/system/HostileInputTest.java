@@ -1,5 +1,8 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.counterOf;
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +12,7 @@ import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.driver.MediaDriver;
 import io.berth.client.InvocationResult;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.config.ProcessProperties;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
 import io.berth.schemas.payload.RunEncoder;
@@ -17,9 +21,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * process goes on.
  */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 class HostileInputTest {
     private static final int MESSAGES = 500;
     private static final int LONGEST = 1_000;
@@ -43,47 +45,45 @@ class HostileInputTest {
     @Test
     void shouldGoOnAfterGarbageAtIngressAndPayloadPorts() throws Exception {
         System.out.println("seed " + seed);
-        try (Fleet fleet = Fleet.start(1);
+        try (TestCluster cluster = TestCluster.of(threeNodes());
                 MediaDriver driver = RawSession.launchDriver()) {
-            fleet.createFunction("f", Duration.ofSeconds(10));
-            assertRuns(fleet);
-            final LocalProcess worker = fleet.cluster.worker(0);
+            cluster.createFunction("f", Duration.ofSeconds(10));
+            assertRuns(cluster);
+            final LocalProcess worker = cluster.worker(0);
             final String endpoint = endpointOf(worker);
 
-            sendToIngress(fleet, driver);
+            sendToIngress(cluster, driver);
             sendToPayloadPort(driver, endpoint);
             sendDatagrams(port(endpoint));
-            for (final String member : fleet.cluster.ingress().split(",")) {
+            for (final String member : cluster.ingress().split(",")) {
                 sendDatagrams(port(member));
             }
 
-            Fleet.await(
-                    Duration.ofSeconds(20),
+            eventually(
                     "the worker to count what it could not decode",
-                    () -> fleet.workerCounter(worker, "berth-worker-malformed") > 0);
-            for (final NodeView view : fleet.cluster.views()) {
+                    () -> counterOf(worker, "berth-worker-malformed") > 0);
+            for (final NodeView view : cluster.local().views()) {
                 assertTrue(view.running(), view::toString);
-                Fleet.await(
-                        Duration.ofSeconds(20),
+                eventually(
                         "node " + view.node() + " to count what it could not decode",
-                        () -> fleet.cluster.view(view.node()).undecodable() > 0);
+                        () -> cluster.local().view(view.node()).undecodable() > 0);
             }
             assertTrue(worker.isRunning());
-            assertRuns(fleet);
-            fleet.awaitNothingHeld(Duration.ofSeconds(20));
-            fleet.assertSound();
+            assertRuns(cluster);
+            cluster.awaitNothingHeld();
+            cluster.assertSound();
         }
     }
 
-    private void assertRuns(final Fleet fleet) throws Exception {
+    private void assertRuns(final TestCluster cluster) throws Exception {
         final InvocationResult result =
-                fleet.invoke("f", Duration.ofMillis(1), Duration.ofSeconds(30))
+                cluster.invoke("f", Duration.ofMillis(1), Duration.ofSeconds(30))
                         .get(40, TimeUnit.SECONDS);
         assertTrue(result.isOk(), result::toString);
     }
 
-    private void sendToIngress(final Fleet fleet, final MediaDriver driver) {
-        try (RawSession session = new RawSession(driver, fleet.cluster.ingress())) {
+    private void sendToIngress(final TestCluster cluster, final MediaDriver driver) {
+        try (RawSession session = new RawSession(driver, cluster.ingress())) {
             claimAHugeText(session);
             for (int i = 0; i < MESSAGES; i++) {
                 session.offer(
@@ -102,8 +102,7 @@ class HostileInputTest {
                                 buffer, 0, new io.aeron.cluster.codecs.MessageHeaderEncoder())
                         .limit();
         buffer.putInt(text, 1 << 30);
-        Fleet.await(
-                Duration.ofSeconds(20),
+        eventually(
                 "ingress to take a message",
                 () -> raw.session.ingressPublication().offer(buffer, 0, text + Integer.BYTES) > 0);
     }
@@ -119,8 +118,7 @@ class HostileInputTest {
                                 PayloadChannels.RUN_STREAM_ID)) {
             for (int i = 0; i < MESSAGES; i++) {
                 final int length = garbage(7302, RunEncoder.BLOCK_LENGTH, RunEncoder.TEMPLATE_ID);
-                Fleet.await(
-                        Duration.ofSeconds(10),
+                eventually(
                         "the payload port to take a message",
                         () -> publication.offer(buffer, 0, length) > 0);
             }
@@ -160,12 +158,10 @@ class HostileInputTest {
         return kind == 1 ? 8 + blockLength : 8 + random.nextInt(blockLength);
     }
 
-    private static String endpointOf(final LocalProcess worker) throws IOException {
-        final Properties properties = new Properties();
-        try (var in = Files.newInputStream(worker.directory().resolve("worker.properties"))) {
-            properties.load(in);
-        }
-        final String endpoint = properties.getProperty("berth.worker.endpoint");
+    private static String endpointOf(final LocalProcess worker) {
+        final String endpoint =
+                ProcessProperties.load(worker.directory().resolve("worker.properties"))
+                        .text("berth.worker.endpoint");
         assertEquals(2, endpoint.split(":").length, endpoint);
         return endpoint;
     }

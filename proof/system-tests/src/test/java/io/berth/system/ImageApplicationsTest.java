@@ -1,19 +1,19 @@
 package io.berth.system;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static io.berth.system.TestCluster.read;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Berth;
 import io.berth.testing.Eventually;
-import io.berth.testing.HostPrograms;
+import io.berth.testing.Http;
 import io.berth.testing.LoopbackRegistry;
+import io.berth.testing.Program;
 import io.berth.testing.TestImages;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +82,7 @@ class ImageApplicationsTest {
         assumeTrue(
                 TestImages.isInstalled()
                         && LoopbackRegistry.isInstalled()
-                        && HostPrograms.areInstalled("buildah"),
+                        && Program.isInstalled("buildah"),
                 "buildah, umoci, skopeo, htpasswd or docker-registry is not installed");
         assumeTrue(
                 System.getProperty("user.name").equals("root"), "buildah's own storage needs root");
@@ -107,7 +107,7 @@ class ImageApplicationsTest {
     static void stop() {
         if (registry != null) {
             registry.close();
-            Said.run("cluster stop --dir", shared.resolve("cluster"));
+            berth().run("cluster stop");
         }
     }
 
@@ -135,37 +135,24 @@ class ImageApplicationsTest {
     }
 
     private void begin(final String... options) throws IOException {
-        final ProcessBuilder builder =
-                BerthProcess.of(
-                        shared, "deploy", "--name=" + name, "--dir=" + shared.resolve("cluster"));
-        builder.command().addAll(List.of(options));
-        builder.environment().putAll(registry.userEnvironment());
-        builder.environment()
-                .putAll(
-                        Map.of(
-                                "PATH",
-                                path,
-                                "BERTH_IMAGE_BUILDER",
-                                "buildah",
-                                "BERTH_BUILD_CACHE",
-                                dir + "/cache",
-                                "BUILDAH_ISOLATION",
-                                "chroot",
-                                "REGISTRY_AUTH_FILE",
-                                registry.logins().toString(),
-                                "CONTAINERS_STORAGE_CONF",
-                                shared + "/storage.conf",
-                                "CONTAINERS_REGISTRIES_CONF",
-                                shared + "/registries.conf"));
+        Files.deleteIfExists(dir.resolve("deploy.log"));
+        final Map<String, String> user = registry.userEnvironment();
         command =
-                builder.directory(dir.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(dir.resolve("log").toFile())
-                        .start();
+                berth().inChild(shared, "deploy --name=" + name, List.of(options))
+                        .in(dir)
+                        .environment(variables -> variables.putAll(user))
+                        .variable("PATH", path)
+                        .variable("BERTH_IMAGE_BUILDER", "buildah")
+                        .variable("BERTH_BUILD_CACHE", dir + "/cache")
+                        .variable("BUILDAH_ISOLATION", "chroot")
+                        .variable("REGISTRY_AUTH_FILE", registry.logins())
+                        .variable("CONTAINERS_STORAGE_CONF", shared + "/storage.conf")
+                        .variable("CONTAINERS_REGISTRIES_CONF", shared + "/registries.conf")
+                        .start(dir.resolve("deploy.log"));
     }
 
     private String output() {
-        return assertDoesNotThrow(() -> Files.readString(dir.resolve("log")));
+        return read(dir.resolve("deploy.log"));
     }
 
     private void deploy(final int exitCode, final String... options) throws Exception {
@@ -177,31 +164,12 @@ class ImageApplicationsTest {
                 .forEach(url -> port = Integer.parseInt(url.group(1)));
     }
 
-    private void assertSaid(final String... parts) {
-        Stream.of(parts)
-                .forEach(
-                        part ->
-                                assertTrue(
-                                        output().contains(part), () -> part + " in " + output()));
+    private static Berth berth() {
+        return BERTH.with("--dir", shared.resolve("cluster"));
     }
 
-    private static String berth(final String words) {
-        final Said said = Said.run(words, "--dir", shared.resolve("cluster"));
-        assertEquals(0, said.code(), said::toString);
-        return said.out();
-    }
-
-    private String get() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout((int) LIMIT.toMillis());
-            socket.getOutputStream()
-                    .write(
-                            "GET /hello HTTP/1.1\r\nHost: %s.default.localhost:%d\r\nConnection: close\r\n\r\n"
-                                    .formatted(name, port)
-                                    .getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), UTF_8)
-                    .split("\r\n\r\n", 2)[1];
-        }
+    private String get() {
+        return Http.sendToHost(port, name + ".default.localhost", "GET /hello", "");
     }
 
     private static long largeFiles() throws IOException {
@@ -214,17 +182,17 @@ class ImageApplicationsTest {
     void shouldBuildAStarterOnceAndRollItBack() throws Exception {
         name = "starter";
         deploy(0);
-        assertSaid("building hello/Dockerfile with buildah", "The plan is complete.");
-        assertEquals("good day one", get());
+        assertHas(output(), "building hello/Dockerfile with buildah", "The plan is complete.");
+        assertEquals("200 good day one", get());
         deploy(0);
-        assertSaid("hello/Dockerfile: unchanged", "Nothing changed");
+        assertHas(output(), "hello/Dockerfile: unchanged", "Nothing changed");
         final long stored = largeFiles();
         writeHandler("two");
         deploy(0);
-        assertEquals("good day two", get());
+        assertEquals("200 good day two", get());
         assertEquals(stored, largeFiles(), "the base layer is stored once");
-        berth("apps rollback starter");
-        assertEquals("good day one", get());
+        berth().ok("apps rollback starter");
+        assertEquals("200 good day one", get());
     }
 
     @Test
@@ -236,23 +204,23 @@ class ImageApplicationsTest {
         assertFalse(output().contains("not ready to compare"), this::output);
         Files.writeString(dir.resolve("hello/app.py"), "import missing_package");
         deploy(0, "--dry-run");
-        assertSaid("hello/Dockerfile: will be built", "not ready to compare");
+        assertHas(output(), "hello/Dockerfile: will be built", "not ready to compare");
         deploy(0, "--no-build");
-        assertSaid("keeps its deployed image", "Nothing changed");
+        assertHas(output(), "keeps its deployed image", "Nothing changed");
         deploy(1);
-        assertSaid("missing_package", "release 1 keeps serving");
+        assertHas(output(), "missing_package", "release 1 keeps serving");
         Files.writeString(
                 dir.resolve("template.yaml"), TEMPLATE.replace("Target: function", "Target: ''"));
         deploy(2);
-        assertSaid("RUN exit 1", "nothing was changed");
-        assertEquals("good day one", get());
+        assertHas(output(), "RUN exit 1", "nothing was changed");
+        assertEquals("200 good day one", get());
 
         Files.writeString(dir.resolve("template.yaml"), TEMPLATE);
         begin("--watch");
         Eventually.await(LIMIT, this::output, () -> output().contains("watching"));
         writeHandler("watched");
         Eventually.await(LIMIT, this::output, () -> output().contains("is at release 2"));
-        assertEquals("good day watched", get());
+        assertEquals("200 good day watched", get());
     }
 
     @Test
@@ -272,13 +240,17 @@ class ImageApplicationsTest {
                 """
                                 .formatted(base));
         deploy(0, "--no-build");
-        assertSaid("its image is not built", "does not have it", "but without what is left out");
-        assertTrue(berth("invoke mixed-Pulled:live").contains("pulled"));
+        assertHas(
+                output(),
+                "its image is not built",
+                "does not have it",
+                "but without what is left out");
+        assertHas(berth().ok("invoke mixed-Pulled:live"), "pulled");
         deploy(0);
-        assertEquals("good day one", get());
+        assertEquals("200 good day one", get());
         path = dir.toString();
         deploy(2, "--rebuild");
-        assertSaid("buildah is not on the PATH", "nothing was changed");
-        assertEquals("good day one", get());
+        assertHas(output(), "buildah is not on the PATH", "nothing was changed");
+        assertEquals("200 good day one", get());
     }
 }

@@ -1,12 +1,18 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.awaitOutput;
+import static io.berth.system.TestCluster.parse;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHasRow;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.concurrent.Await;
+import io.berth.testing.Berth;
+import io.berth.testing.Output;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,40 +76,39 @@ class InstalledRuntimesTest {
             """;
 
     @TempDir private static Path dir;
-    private static Said plan;
-    private static List<Said> callsMeanwhile;
+    private static Berth berth;
+    private static Output plan;
+    private static List<Output> callsMeanwhile;
 
     @BeforeAll
     static void installUnderLoadAndDeploy() throws IOException {
+        berth = BERTH.with("--dir", dir.resolve("cluster"));
         final Path conda = cachingMicromamba();
         final Path root = Files.createDirectory(dir.resolve("runtimes"));
-        berth("cluster start --nodes 1 --workers 1 --warm-up 0s");
-        berth("cluster stop");
+        berth.ok("cluster start --nodes 1 --workers 1 --warm-up 0s");
+        berth.ok("cluster stop");
         Files.writeString(
                 dir.resolve("cluster/worker-0/worker.properties"),
                 "berth.worker.default.layers=off\nberth.worker.installed.runtimes=" + root + "\n",
                 StandardOpenOption.APPEND);
-        berth("cluster start");
+        berth.ok("cluster start");
         write("shop/template.yaml", TEMPLATE);
         write("shop/orders/app.py", ORDERS);
         write("shop/files/app.js", FILES);
-        plan = berth("deploy --dry-run", dir.resolve("shop"));
-        berth("functions create slow --timeout 60s --code", write("slow/slow.py", SLOW));
+        plan = berth.expect(0, "deploy --dry-run", dir.resolve("shop"));
+        berth.ok("functions create slow --timeout 60s --code", write("slow/slow.py", SLOW));
 
         final CompletableFuture<Void> installing =
                 CompletableFuture.runAsync(
-                        () -> {
-                            final Said said =
-                                    Said.run(
-                                            "runtimes install python3.14 nodejs16.x --runtimes-dir",
-                                            root,
-                                            "--conda",
-                                            conda);
-                            assertEquals(0, said.code(), said::toString);
-                        });
-        final Stream.Builder<Said> calls = Stream.builder();
+                        () ->
+                                BERTH.ok(
+                                        "runtimes install python3.14 nodejs16.x --runtimes-dir",
+                                        root,
+                                        "--conda",
+                                        conda));
+        final Stream.Builder<Output> calls = Stream.builder();
         do {
-            calls.add(tryTo("invoke slow {}"));
+            calls.add(berth.run("invoke slow {}"));
         } while (!installing.isDone());
         installing.join();
         assertTrue(
@@ -111,18 +116,18 @@ class InstalledRuntimesTest {
                         LIMIT,
                         SELDOM,
                         () -> {
-                            calls.add(tryTo("invoke slow {}"));
-                            final String workers = berth("workers list").out();
+                            calls.add(berth.run("invoke slow {}"));
+                            final String workers = berth.ok("workers list");
                             return workers.contains("runtime/python3.14")
                                     && workers.contains("runtime/nodejs18.x");
                         }));
-        callsMeanwhile = calls.add(tryTo("invoke slow {}")).build().toList();
-        berth("deploy --name shop", dir.resolve("shop"));
+        callsMeanwhile = calls.add(berth.run("invoke slow {}")).build().toList();
+        berth.ok("deploy --name shop", dir.resolve("shop"));
     }
 
     @AfterAll
     static void stop() {
-        tryTo("cluster stop");
+        berth.run("cluster stop");
     }
 
     private static Path cachingMicromamba() throws IOException {
@@ -130,7 +135,7 @@ class InstalledRuntimesTest {
                 write(
                         "micromamba",
                         "#!/bin/sh\nCONDA_PKGS_DIRS=${XDG_CACHE_HOME:-$HOME/.cache}/berth-tests/conda exec '%s' \"$@\"\n"
-                                .formatted(Installed.program("micromamba")));
+                                .formatted(Program.require("micromamba")));
         assertTrue(script.toFile().setExecutable(true));
         return script;
     }
@@ -140,60 +145,39 @@ class InstalledRuntimesTest {
         return Files.writeString(dir.resolve(name), text);
     }
 
-    private static Said tryTo(final String words, final Object... more) {
-        return Said.run(
-                words,
-                Stream.concat(Stream.of(more), Stream.of("--dir", dir.resolve("cluster")))
-                        .toArray());
-    }
-
-    private static Said berth(final String words, final Object... more) {
-        final Said said = tryTo(words, more);
-        assertEquals(0, said.code(), said::toString);
-        return said;
-    }
-
-    private static void assertHas(final String text, final String part) {
-        assertTrue(text.replaceAll(" +", " ").contains(part), text);
-    }
-
-    private static void await(final String words, final String part) {
-        Await.until(LIMIT, SELDOM, () -> berth(words).out().contains(part));
-        assertHas(berth(words).out(), part);
-    }
-
     @Test
     void shouldPrintTheCommandsInAPlanUntilTheyHaveRun() {
-        assertHas(plan.err(), "(needed by orders): run 'berth runtimes install python3.14'");
-        assertHas(plan.err(), "(needed by files): run 'berth runtimes install nodejs18.x'");
+        assertHasRow(plan.err(), "(needed by orders): run 'berth runtimes install python3.14'");
+        assertHasRow(plan.err(), "(needed by files): run 'berth runtimes install nodejs18.x'");
 
-        final String later = berth("deploy --dry-run --name shop", dir.resolve("shop")).err();
-        assertFalse(later.contains("runtimes install"), later);
+        final String later =
+                berth.expect(0, "deploy --dry-run --name shop", dir.resolve("shop")).err();
+        assertLacks(later, "runtimes install");
     }
 
     @Test
     void shouldPassOnWhyAVersionCannotBeInstalled() {
-        final Said said =
-                Said.run(
+        final Output said =
+                BERTH.run(
                         "runtimes install python3.77 --runtimes-dir",
                         dir.resolve("runtimes"),
                         "--conda",
                         dir.resolve("micromamba"));
 
         assertEquals(1, said.code());
-        assertHas(said.err(), "does not exist");
+        assertHasRow(said.err(), "does not exist");
     }
 
     @Test
     void shouldKeepServingFromTheSameSandboxWhileTheWorkerGainsRuntimes() {
-        callsMeanwhile.forEach(call -> assertEquals(0, call.code(), call::toString));
-        assertEquals(1, callsMeanwhile.stream().map(Said::out).distinct().count());
+        callsMeanwhile.forEach(Output::ok);
+        assertEquals(1, callsMeanwhile.stream().map(Output::out).distinct().count());
     }
 
     @Test
     void shouldGiveFunctionsTheVersionAndTheSdkThatLambdaHas() throws IOException {
-        assertTrue(berth("invoke orders {}").out().matches("(?s)\"3\\.14\\.\\d+ sqs\".*"));
-        assertTrue(berth("invoke files {}").out().matches("(?s)\"v18\\.[\\d.]+ 2\\.[\\d.]+\".*"));
+        assertTrue(berth.ok("invoke orders {}").matches("(?s)\"3\\.14\\.\\d+ sqs\".*"));
+        assertTrue(berth.ok("invoke files {}").matches("(?s)\"v18\\.[\\d.]+ 2\\.[\\d.]+\".*"));
 
         write(
                 "module/app.mjs",
@@ -204,12 +188,13 @@ class InstalledRuntimesTest {
                 export const handler = async () => [S3Client.name, require("@aws-sdk/client-sns").SNS.name, require("@aws-sdk/client-sqs")];
                 """);
         write("module/node_modules/@aws-sdk/client-sqs/index.js", "module.exports = 'own'");
-        final Said run =
-                berth(
+        final Output run =
+                berth.expect(
+                        0,
                         "run --runtime nodejs18.x --handler app.handler --memory 256MB --timeout 60s",
                         dir.resolve("module"));
         assertEquals("[\"S3Client\",\"SNS\",\"own\"]", run.out().strip());
-        assertFalse(run.err().contains("runtimes install"), run.err());
+        assertLacks(run.err(), "runtimes install");
     }
 
     @Test
@@ -219,35 +204,34 @@ class InstalledRuntimesTest {
                         "ecs/app.js",
                         "require('@aws-sdk/client-ecs'); exports.handler = async () => 1;");
 
-        assertHas(
-                berth("functions create ecs --runtime nodejs18.x --code", code).err(),
+        assertHasRow(
+                berth.expect(0, "functions create ecs --runtime nodejs18.x --code", code).err(),
                 "run 'berth runtimes install nodejs18.x --package @aws-sdk/client-ecs'");
     }
 
     @Test
     void shouldShowTheLogsEventsRoutesAndUsageOfAnApplication() throws IOException {
-        berth("invoke files {}");
-        berth("events config orders --retries 0");
-        berth("invoke orders {\"id\":1} --async");
-        await("events list orders", "KeyError: 'the order with the long name is missing'");
+        berth.ok("invoke files {}");
+        berth.ok("events config orders --retries 0");
+        berth.ok("invoke orders {\"id\":1} --async");
+        awaitOutput(
+                berth, "events list orders", "KeyError: 'the order with the long name is missing'");
 
-        await("logs shop --level warn", "KeyError");
-        final String warnings = berth("logs default/shop --app --level WARN").out();
-        assertHas(warnings, "WARN few files");
-        assertFalse(warnings.contains("looking for"), warnings);
-        assertEquals(
-                "looking for the order\n", berth("logs shop --filter LOOKING --text -n 1").out());
-        assertHas(tryTo("logs absent").err(), "no function default/absent");
-        assertHas(tryTo("logs orders --app").err(), "no application default/orders");
+        awaitOutput(berth, "logs shop --level warn", "KeyError");
+        final String warnings = berth.ok("logs default/shop --app --level WARN");
+        assertHasRow(warnings, "WARN few files");
+        assertLacks(warnings, "looking for");
+        assertEquals("looking for the order\n", berth.ok("logs shop --filter LOOKING --text -n 1"));
+        assertHasRow(berth.run("logs absent").err(), "no function default/absent");
+        assertHasRow(berth.run("logs orders --app").err(), "no application default/orders");
 
-        final JsonNode described =
-                new ObjectMapper().readTree(berth("functions describe orders --json").out());
+        final JsonNode described = parse(berth.ok("functions describe orders --json"));
         assertEquals("shop", described.path("application").asText());
         assertEquals("GET /orders", described.at("/routes/0/route").asText());
-        assertHas(berth("functions describe orders").out(), "GET /orders to orders");
+        assertHasRow(berth.ok("functions describe orders"), "GET /orders to orders");
 
-        await("usage --function orders --csv --app-column", ",\"shop\"\r\n");
-        assertFalse(berth("usage --csv").out().contains("shop"));
-        assertHas(berth("usage").out(), "APPLICATION");
+        awaitOutput(berth, "usage --function orders --csv --app-column", ",\"shop\"\r\n");
+        assertLacks(berth.ok("usage --csv"), "shop");
+        assertHasRow(berth.ok("usage"), "APPLICATION");
     }
 }

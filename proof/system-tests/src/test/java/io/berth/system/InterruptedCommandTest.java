@@ -1,5 +1,8 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.read;
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +11,7 @@ import io.berth.ops.local.CounterFile;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.ProcessIdentity;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,19 +50,20 @@ class InterruptedCommandTest {
 
     @Test
     void shouldLeaveNothingOfADrillThatIsInterruptedWhileItsClusterStarts() throws Exception {
-        final LocalCluster cluster = start("drill", "leader-kill", "--rate", "20");
-        Fleet.await(LIMIT, "a node to run", () -> cluster.node(0).isRunning());
+        final LocalCluster cluster = start("drill leader-kill --rate 20");
+        eventually("a node to run", () -> cluster.node(0).isRunning());
 
         interruptAndCheck(cluster);
     }
 
     @Test
     void shouldLeaveNothingOfAFailOverThatIsInterruptedUnderLoad() throws Exception {
-        final LocalCluster cluster = start("failover", "--kills", "100", "--rate", "20");
-        Fleet.await(
-                LIMIT,
+        final LocalCluster cluster = start("failover --kills 100 --rate 20");
+        eventually(
                 "runs to end on a worker",
-                () -> cluster.workers().stream().anyMatch(worker -> begun(worker) > 20));
+                () ->
+                        cluster.workers().stream()
+                                .anyMatch(worker -> worker.counter("berth-worker-begun") > 20));
 
         interruptAndCheck(cluster);
     }
@@ -66,38 +71,27 @@ class InterruptedCommandTest {
     @Test
     void shouldLeaveNothingOfADemoThatIsKilled() throws Exception {
         final LocalCluster cluster = start("demo");
-        Fleet.await(LIMIT, "a worker to run", () -> cluster.worker(0).isRunning());
+        eventually("a worker to run", () -> cluster.worker(0).isRunning());
         final List<ProcessIdentity> processes =
                 cluster.processes().map(LocalProcess::identity).flatMap(Optional::stream).toList();
 
         command.destroyForcibly().waitFor();
 
-        Fleet.await(
-                LIMIT,
+        eventually(
                 "all processes to end",
                 () -> processes.stream().noneMatch(ProcessIdentity::isAlive));
-        Fleet.await(LIMIT, "its files to go", () -> !Files.exists(cluster.directory()));
+        eventually("its files to go", () -> !Files.exists(cluster.directory()));
         final String id = cluster.node(0).aeronDirectory().getFileName().toString();
         final String prefix = id.replaceFirst("node-0$", "");
-        Fleet.await(LIMIT, "its shared memory to go", () -> names(SHARED_MEMORY, prefix).isEmpty());
+        eventually("its shared memory to go", () -> names(SHARED_MEMORY, prefix).isEmpty());
         final long pid = command.pid();
-        Fleet.await(LIMIT, "its own driver to go", () -> driversOf(pid).isEmpty());
+        eventually("its own driver to go", () -> driversOf(pid).isEmpty());
     }
 
-    private static long begun(final LocalProcess worker) {
-        return CounterFile.read(worker)
-                .map(counters -> counters.labelled("berth-worker-begun").orElse(0))
-                .orElse(0L);
-    }
-
-    private LocalCluster start(final String... args) throws IOException {
+    private LocalCluster start(final String words) throws IOException {
         final Path temporary = Files.createDirectory(directory.resolve("tmp"));
-        command =
-                BerthProcess.of(temporary, args)
-                        .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve("command.log").toFile())
-                        .start();
-        Fleet.await(LIMIT, "a process to be started", () -> laidOut(temporary).isPresent());
+        command = BERTH.inChild(temporary, words).start(directory.resolve("command.log"));
+        eventually("a process to be started", () -> laidOut(temporary).isPresent());
         return LocalCluster.open(laidOut(temporary).orElseThrow());
     }
 
@@ -114,9 +108,7 @@ class InterruptedCommandTest {
     private void interruptAndCheck(final LocalCluster cluster) throws Exception {
         final List<ProcessIdentity> processes =
                 cluster.processes().map(LocalProcess::identity).flatMap(Optional::stream).toList();
-        new ProcessBuilder("kill", isInterruptIgnored() ? "-TERM" : "-INT", "" + command.pid())
-                .start()
-                .waitFor();
+        Program.of("kill", isInterruptIgnored() ? "-TERM" : "-INT", command.pid()).ok();
 
         assertTrue(command.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), this::said);
         final boolean gone =
@@ -159,10 +151,6 @@ class InterruptedCommandTest {
     }
 
     private String said() {
-        try {
-            return Files.readString(directory.resolve("command.log"));
-        } catch (final IOException ex) {
-            return "it said nothing";
-        }
+        return read(directory.resolve("command.log"));
     }
 }

@@ -1,15 +1,12 @@
 package io.berth.system;
 
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -31,23 +28,13 @@ class LatencyBenchTest {
     void shouldMeasureEchoAndDecisionSideBySideAndLoseNothing() throws IOException {
         final Path json = directory.resolve("bench.json");
         final Path plot = directory.resolve("bench.svg");
-        final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-        final int code =
-                BerthCommand.execute(
-                        new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
-                        new PrintStream(err, true, StandardCharsets.UTF_8),
-                        "bench",
-                        "--quick",
-                        "--only=echo,decision",
-                        "--rounds=5",
-                        "--turn=50ms",
-                        "--warm-up=200ms",
-                        "--json=" + json,
-                        "--out=" + directory.resolve("out"),
-                        "--plot=" + plot);
+        BERTH.ok(
+                "bench --quick --only=echo,decision --rounds=5 --turn=50ms --warm-up=200ms",
+                "--json=" + json,
+                "--out=" + directory.resolve("out"),
+                "--plot=" + plot);
 
-        assertEquals(0, code, () -> err.toString(StandardCharsets.UTF_8));
         final JsonNode report = new ObjectMapper().readTree(json.toFile());
         assertEquals(2 * MODES, report.get("results").size());
         for (final JsonNode result : report.get("results")) {

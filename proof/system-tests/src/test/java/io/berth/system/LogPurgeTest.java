@@ -1,15 +1,13 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.FunctionSettings;
 import io.berth.concurrent.Await;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.cluster.Digests;
 import io.berth.ops.cluster.LogPurge;
-import io.berth.ops.cluster.SnapshotTool;
-import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
@@ -26,36 +24,39 @@ class LogPurgeTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SEGMENT = 1 << 20;
 
+    private TestCluster cluster;
+    private LocalCluster local;
+
     @Test
     void shouldPurgeTheLogOnlyWhereEveryNodeHasTwoSnapshotsAndBringNodesBackWithoutIt() {
         final LocalClusterContext context =
-                new LocalClusterContext()
-                        .nodes(3)
+                threeNodes()
                         .workers(0)
                         .nodeProperty("berth.log.term", "1m")
                         .nodeProperty("berth.archive.segment", "1m");
-        try (LocalCluster cluster = LocalCluster.create(context)) {
-            new ClusterStarter(cluster, line -> {}).start();
-            final LogPurge purge = new LogPurge(cluster);
-            fillLog(cluster, 2 * SEGMENT);
-            snapshot(cluster);
+        try (TestCluster started = TestCluster.of(context)) {
+            cluster = started;
+            local = started.local();
+            final LogPurge purge = new LogPurge(local);
+            fillLog(2 * SEGMENT);
+            cluster.takeSnapshot();
             final LogPurge.Purged early = purge.purge(LIMIT);
             assertTrue(early.reason().contains("has 1 snapshots"), early::toText);
 
-            snapshot(cluster);
+            cluster.takeSnapshot();
             final LogPurge.Purged purged = purge.purge(LIMIT);
             assertEquals("", purged.reason());
             assertTrue(purged.position() >= 2 * SEGMENT, purged::toText);
             assertTrue(purged.segments() >= 3 * 2, purged::toText);
             assertEquals(0, purged.snapshots(), purged::toText);
 
-            snapshot(cluster);
+            cluster.takeSnapshot();
             final long recordings = purge.purge(LIMIT).snapshots();
             assertTrue(recordings <= 3 * 2, "nodes delete old snapshots, too: " + recordings);
 
-            comeBack(cluster, (cluster.awaitLeader(LIMIT) + 1) % 3);
-            comeBack(cluster, cluster.awaitLeader(LIMIT));
-            comeBackWithoutData(cluster, (cluster.awaitLeader(LIMIT) + 1) % 3);
+            comeBack((local.awaitLeader(LIMIT) + 1) % 3);
+            comeBack(local.awaitLeader(LIMIT));
+            comeBackWithoutData((local.awaitLeader(LIMIT) + 1) % 3);
 
             cluster.node(2).stop(LIMIT);
             final LogPurge.Purged without = purge.purge(Duration.ofMillis(100));
@@ -64,13 +65,13 @@ class LogPurgeTest {
     }
 
     /** Entries that change nothing, as fast as they are answered. */
-    private static void fillLog(final LocalCluster cluster, final long bytes) {
-        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
-            cell.setTenant("t", 10);
+    private void fillLog(final long bytes) {
+        try (AdminSession operator = AdminSession.connect(local.handle())) {
+            operator.setTenant("t", 10);
             int i = 0;
-            while (cluster.view(cluster.awaitLeader(LIMIT)).commitPosition() < bytes) {
+            while (local.view(local.awaitLeader(LIMIT)).commitPosition() < bytes) {
                 for (int last = i + 200; i < last; i++) {
-                    cell.createFunction(
+                    operator.createFunction(
                             new FunctionSettings(
                                     "t",
                                     "f" + i % 50,
@@ -87,43 +88,34 @@ class LogPurgeTest {
         }
     }
 
-    private static void snapshot(final LocalCluster cluster) {
-        new SnapshotTool(cluster).take(LIMIT, line -> {});
-    }
-
-    private static void comeBackWithoutData(final LocalCluster cluster, final int node) {
-        kill(cluster, node);
+    private void comeBackWithoutData(final int node) {
+        kill(node);
         IoUtil.delete(cluster.node(node).directory().resolve("data").toFile(), false);
-        cluster.start(cluster.node(node));
+        local.start(cluster.node(node));
         assertTrue(
-                Await.until(LIMIT, () -> "FETCHING".equals(cluster.view(node).role())),
+                Await.until(LIMIT, () -> "FETCHING".equals(local.view(node).role())),
                 cluster.node(node)::lastLogLine);
-        awaitFollowing(cluster, node);
+        awaitFollowing(node);
     }
 
-    private static void comeBack(final LocalCluster cluster, final int node) {
-        kill(cluster, node);
-        cluster.awaitLeader(LIMIT);
-        cluster.start(cluster.node(node));
-        awaitFollowing(cluster, node);
+    private void comeBack(final int node) {
+        kill(node);
+        local.awaitLeader(LIMIT);
+        local.start(cluster.node(node));
+        awaitFollowing(node);
     }
 
-    private static void kill(final LocalCluster cluster, final int node) {
+    private void kill(final int node) {
         cluster.node(node).keepDown();
         assertTrue(cluster.node(node).signal(Signal.KILL));
         assertTrue(cluster.node(node).awaitExit(LIMIT));
     }
 
-    private static void awaitFollowing(final LocalCluster cluster, final int node) {
-        assertTrue(
-                Await.until(
-                        LIMIT,
-                        () ->
-                                cluster.view(node).isLeader()
-                                        || "FOLLOWER".equals(cluster.view(node).role())),
-                "node " + node + " did not come back");
-        try (AdminSession cell = AdminSession.connect(cluster.handle())) {
-            assertTrue(Digests.markAndCompare(cell, cluster, LIMIT), cluster.views()::toString);
-        }
+    private void awaitFollowing(final int node) {
+        cluster.await(
+                "node " + node + " to come back",
+                () -> local.view(node).isLeader() || "FOLLOWER".equals(local.view(node).role()));
+        cluster.newOperator();
+        assertTrue(cluster.haveOneState(), local.views()::toString);
     }
 }

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.read;
+import static io.berth.testing.Berth.BERTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +10,6 @@ import io.berth.authority.MasterKeyFile;
 import io.berth.client.ClusterHandle;
 import io.berth.concurrent.Await;
 import io.berth.concurrent.Signals;
-import io.berth.config.JdkAccess;
 import io.berth.config.SettingsFile;
 import io.berth.control.ControlChannel;
 import io.berth.events.member.BerthEventStore;
@@ -18,6 +19,7 @@ import io.berth.node.member.NodeAccess;
 import io.berth.node.member.NodeOperations;
 import io.berth.node.member.NodeStatus;
 import io.berth.registry.moves.NodeMoves;
+import io.berth.testing.Program;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.PemFile;
 import io.berth.tls.TlsSettings;
@@ -90,7 +92,7 @@ final class LoopbackHosts implements AutoCloseable {
     /** Sets up a worker that knows only the original nodes. */
     Host worker() throws IOException {
         final Host host = new Host(-1, "127.0.0.1");
-        berth(
+        BERTH.ok(
                 "worker join w --memory 1024 --nodes "
                         + original.ingress()
                         + " --address 127.0.0.1:"
@@ -122,16 +124,10 @@ final class LoopbackHosts implements AutoCloseable {
 
     /** Runs a command as an operator who knows only the original addresses. */
     String operate(final String words) {
-        return berth(
+        return BERTH.ok(
                 words + " --connect-timeout 60s --ingress " + original.ingress(),
                 "--key",
                 original.keyFile());
-    }
-
-    static String berth(final String words, final Object... more) {
-        final Said said = Said.run(words, more);
-        assertEquals(0, said.code(), said::toString);
-        return said.out();
     }
 
     /** Waits until these hosts have joined one leader, and returns it. */
@@ -217,7 +213,7 @@ final class LoopbackHosts implements AutoCloseable {
         }
 
         private void init() throws IOException {
-            berth(
+            BERTH.ok(
                     "node init --nodes %s --id %s --operator %s"
                             .formatted(ingress(), id, original.identity().publicKey()),
                     "--config",
@@ -274,30 +270,25 @@ final class LoopbackHosts implements AutoCloseable {
 
         void start(final String... kinds) {
             for (final String kind : kinds) {
-                final List<String> command =
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                JdkAccess.FLAG,
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                                "-Xmx512m",
-                                "-XX:+UseSerialGC",
-                                "-XX:MetaspaceSize=128m",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:-UsePerfData",
-                                classArchive(),
-                                "-cp",
-                                classPath(),
-                                MAINS.get(kind).getName(),
-                                settings(kind).toString());
-                final ProcessBuilder process =
-                        new ProcessBuilder(command)
-                                .redirectErrorStream(true)
-                                .redirectOutput(directory.resolve(kind + ".log").toFile());
-                process.environment().put("BERTH_WARM_UP_CALLS", "0");
+                // The later class path replaces the test's.
+                final Program java =
+                        Program.java(
+                                        "--enable-native-access=ALL-UNNAMED",
+                                        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+                                        "-Xmx512m",
+                                        "-XX:MetaspaceSize=128m",
+                                        "-XX:-UsePerfData",
+                                        classArchive(),
+                                        "-cp",
+                                        classPath(),
+                                        MAINS.get(kind).getName(),
+                                        settings(kind))
+                                .variable("BERTH_WARM_UP_CALLS", 0);
+                final Path log = directory.resolve(kind + ".log");
                 try {
                     Files.deleteIfExists(driver(kind).resolve("cnc.dat"));
-                    processes.put(kind, process.start());
+                    Files.deleteIfExists(log);
+                    processes.put(kind, java.start(log));
                 } catch (final IOException failure) {
                     throw new UncheckedIOException(failure);
                 }
@@ -333,11 +324,7 @@ final class LoopbackHosts implements AutoCloseable {
         }
 
         String log(final String kind) {
-            try {
-                return Files.readString(directory.resolve(kind + ".log"));
-            } catch (final IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
+            return read(directory.resolve(kind + ".log"));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
+import static io.berth.system.TestCluster.oneNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,18 +16,16 @@ import io.berth.cluster.SessionLimits;
 import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.drill.ClientDrills;
+import io.berth.proof.harness.Harness;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Cells with many sessions, and with more than they take. */
+/** Clusters with many sessions, and with more than they take. */
 @Tag("long")
 class ManySessionsTest {
     private static final int MAX_SESSIONS = 3;
@@ -40,65 +39,54 @@ class ManySessionsTest {
     @Test
     @Timeout(120)
     void shouldTellTheReasonToAClientBeyondTheMostSessionsAndLetOperatorsIn() throws Exception {
-        final List<BerthClient> clients = new ArrayList<>();
-        try (LocalCluster cluster =
-                LocalCluster.create(
-                        new LocalClusterContext()
-                                .nodes(1)
-                                .workers(0)
-                                .nodeProperty(
-                                        "berth.sessions.max", Integer.toString(MAX_SESSIONS)))) {
+        try (Harness parts = new Harness(step -> {})) {
+            // TestCluster would open a session while it starts, which could still count here.
+            final LocalCluster cluster =
+                    parts.own(
+                            LocalCluster.create(
+                                    oneNode()
+                                            .workers(0)
+                                            .nodeProperty(
+                                                    "berth.sessions.max",
+                                                    Integer.toString(MAX_SESSIONS))));
             cluster.startNodes();
-            cluster.awaitLeader(Duration.ofSeconds(60));
-            try {
-                InvocationResult last = null;
-                for (int i = 0; i < MAX_SESSIONS + 1; i++) {
-                    final BerthClient client = BerthClient.connect(cluster.ingress());
-                    clients.add(client);
-                    last =
-                            client.invoke(
-                                            "nobody/knows",
-                                            new byte[0],
-                                            InvokeOptions.defaults()
-                                                    .withDeadline(Duration.ofSeconds(60)))
-                                    .get(60, TimeUnit.SECONDS);
-                    assertEquals(ClientEnd.NOT_RUN, last.end());
-                    assertTrue(
-                            i == MAX_SESSIONS || last.reason() == EndReason.UNKNOWN_FUNCTION,
-                            last::toString);
-                }
-                assertEquals(
-                        EndReason.TOO_MANY_CLIENTS,
-                        last.reason(),
-                        "long before the deadline: " + last);
-                final List<AdminSession> operators = new ArrayList<>();
-                try {
-                    operators.add(AdminSession.connect(cluster.handle()));
-                    final SessionUse sessions = operators.get(0).status().sessions();
-                    assertEquals(MAX_SESSIONS + 1, sessions.open());
-                    assertEquals(MAX_SESSIONS, sessions.hosts().get(0).callers());
-                    final Failure refusal =
-                            assertThrows(
-                                    Failure.class,
-                                    () -> {
-                                        for (int i = MAX_SESSIONS;
-                                                i < new SessionLimits(MAX_SESSIONS).ceiling();
-                                                i++) {
-                                            operators.add(
+            cluster.awaitLeader(Harness.LIMIT);
+            InvocationResult last = null;
+            for (int i = 0; i < MAX_SESSIONS + 1; i++) {
+                final BerthClient client = parts.own(BerthClient.connect(cluster.ingress()));
+                last =
+                        client.invoke(
+                                        "nobody/knows",
+                                        new byte[0],
+                                        InvokeOptions.defaults()
+                                                .withDeadline(Duration.ofSeconds(60)))
+                                .get(60, TimeUnit.SECONDS);
+                assertEquals(ClientEnd.NOT_RUN, last.end());
+                assertTrue(
+                        i == MAX_SESSIONS || last.reason() == EndReason.UNKNOWN_FUNCTION,
+                        last::toString);
+            }
+            assertEquals(
+                    EndReason.TOO_MANY_CLIENTS, last.reason(), "long before the deadline: " + last);
+            final SessionUse sessions =
+                    parts.own(AdminSession.connect(cluster.handle())).status().sessions();
+            assertEquals(MAX_SESSIONS + 1, sessions.open());
+            assertEquals(MAX_SESSIONS, sessions.hosts().get(0).callers());
+            final Failure refusal =
+                    assertThrows(
+                            Failure.class,
+                            () -> {
+                                for (int i = MAX_SESSIONS;
+                                        i < new SessionLimits(MAX_SESSIONS).ceiling();
+                                        i++) {
+                                    parts.own(
                                                     AdminSession.connect(
                                                             cluster.handle(),
-                                                            Duration.ofSeconds(5)));
-                                            operators.get(operators.size() - 1).status();
-                                        }
-                                    });
-                    assertTrue(
-                            refusal.getMessage().contains("berth.sessions.max"), refusal::toString);
-                } finally {
-                    CloseHelper.quietCloseAll(operators);
-                }
-            } finally {
-                CloseHelper.quietCloseAll(clients);
-            }
+                                                            Duration.ofSeconds(5)))
+                                            .status();
+                                }
+                            });
+            assertTrue(refusal.getMessage().contains("berth.sessions.max"), refusal::toString);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.counterOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -12,7 +13,6 @@ import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.process.ProcessFunctions;
 import java.net.URLClassLoader;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -31,7 +31,7 @@ final class MixedFleet implements AutoCloseable {
                 return event.upper()
             """;
 
-    final Fleet fleet;
+    final TestCluster fleet;
     private final Released release;
 
     /**
@@ -40,7 +40,7 @@ final class MixedFleet implements AutoCloseable {
     MixedFleet(final Released release, final LocalClusterContext nodes) {
         this.release = release;
         fleet =
-                Fleet.start(
+                TestCluster.of(
                         release.runWorkers(nodes)
                                 .workers(2)
                                 .workerLabel(0, SIDES.get(0))
@@ -50,19 +50,19 @@ final class MixedFleet implements AutoCloseable {
 
     /** Creates a synthetic function that has the side's name and runs on its worker. */
     void createFunctionOn(final String side) {
-        try (AdminSession operator = fleet.operator()) {
+        try (AdminSession operator = fleet.newOperator()) {
             operator.createFunction(PeerScenarios.functionOn(side, side));
         }
     }
 
     /** Deploys the functions that {@link PeerScenarios.PythonFunction} calls. */
     void deployPython() {
-        try (AdminSession operator = fleet.operator()) {
+        try (AdminSession operator = fleet.newOperator()) {
             for (final String side : SIDES) {
                 final FunctionSettings function = PeerScenarios.functionOn(side, "python-" + side);
                 operator.createFunction(
                         ProcessFunctions.script(
-                                fleet.cluster, function, FunctionRuntime.PYTHON, "app.py", PYTHON));
+                                fleet.local(), function, FunctionRuntime.PYTHON, "app.py", PYTHON));
             }
         }
     }
@@ -70,7 +70,7 @@ final class MixedFleet implements AutoCloseable {
     /** Runs a scenario with the release's client and with today's, against each worker. */
     void runEachClient(final Class<? extends BiConsumer<String, List<String>>> scenario)
             throws Exception {
-        try (URLClassLoader released = release.load(fleet.cluster.worker(0).directory())) {
+        try (URLClassLoader released = release.load(fleet.local().worker(0).directory())) {
             assertSame(released, released.loadClass(BerthClient.class.getName()).getClassLoader());
             run(released.loadClass(scenario.getName()));
         }
@@ -80,20 +80,20 @@ final class MixedFleet implements AutoCloseable {
     @SuppressWarnings("unchecked")
     private void run(final Class<?> scenario) throws ReflectiveOperationException {
         ((BiConsumer<String, List<String>>) scenario.getConstructor().newInstance())
-                .accept(fleet.cluster.ingress(), SIDES);
+                .accept(fleet.local().ingress(), SIDES);
     }
 
     /** Requires also that no slot stays held, and that nobody got a message it could not read. */
     void assertSound() {
-        fleet.awaitNothingHeld(Duration.ofSeconds(20));
+        fleet.awaitNothingHeld();
         fleet.assertSound();
-        for (final LocalProcess worker : fleet.cluster.workers()) {
+        for (final LocalProcess worker : fleet.local().workers()) {
             assertEquals(
                     0,
-                    fleet.workerCounter(worker, "berth-worker-malformed"),
+                    counterOf(worker, "berth-worker-malformed"),
                     "malformed messages on " + worker.name());
         }
-        for (final LocalProcess node : fleet.cluster.nodes()) {
+        for (final LocalProcess node : fleet.local().nodes()) {
             assertEquals(
                     0,
                     node.counter(ServiceCounters.Kind.UNDECODABLE.typeId()),

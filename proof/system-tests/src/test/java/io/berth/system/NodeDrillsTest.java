@@ -1,12 +1,12 @@
 package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
+import static io.berth.system.TestCluster.productionNodes;
 
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
 import io.berth.proof.drill.NodeDrills;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,33 +16,25 @@ import org.junit.jupiter.api.Test;
  * longer ones: {@code berth drill}.
  */
 @Tag("long")
-@Tag("waiting")
 class NodeDrillsTest {
     private static final int RATE = 100;
     private static final int WORKERS = 2;
 
-    private static Fleet fleet;
+    @AutoClose private static TestCluster cluster;
 
     @BeforeAll
     static void startCluster() {
-        fleet = Fleet.start(new LocalClusterContext().nodes(3).workers(WORKERS).records(true));
-    }
-
-    @AfterAll
-    static void stopCluster() {
-        if (fleet != null) {
-            fleet.close();
-        }
+        cluster = TestCluster.of(productionNodes().workers(WORKERS).records(true));
     }
 
     @Test
     void shouldHandOverWhenTheLeaderIsEndedGracefully() {
-        assertPasses(NodeDrills.leaderLoss(Signal.TERM), RATE, fleet.cluster);
+        assertPasses(NodeDrills.leaderLoss(Signal.TERM), RATE, cluster.local());
     }
 
     @Test
     void shouldNotBelieveALeaderThatStoodStill() {
-        assertPasses(NodeDrills.leaderStall(Duration.ofSeconds(4), false), RATE, fleet.cluster);
+        assertPasses(NodeDrills.leaderStall(Duration.ofSeconds(4), false), RATE, cluster.local());
     }
 
     @Test
@@ -50,16 +42,16 @@ class NodeDrillsTest {
         assertPasses(
                 NodeDrills.follower(Signal.KILL, Duration.ofSeconds(2), Duration.ofSeconds(2)),
                 RATE,
-                fleet.cluster);
+                cluster.local());
     }
 
     @Test
     void shouldDecideNothingWithoutAMajorityAndGoOnWithOne() {
-        assertPasses(NodeDrills.majorityLoss(true, Duration.ofSeconds(6)), RATE, fleet.cluster);
+        assertPasses(NodeDrills.majorityLoss(true, Duration.ofSeconds(6)), RATE, cluster.local());
     }
 
     @Test
     void shouldGoOnFromASnapshotWhenAllNodesAreKilledAtOnce() {
-        assertPasses(NodeDrills.blackout(true), RATE, fleet.cluster);
+        assertPasses(NodeDrills.blackout(true), RATE, cluster.local());
     }
 }

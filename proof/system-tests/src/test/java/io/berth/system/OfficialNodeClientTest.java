@@ -8,9 +8,9 @@ import io.berth.client.BerthClient;
 import io.berth.client.InvocationFuture;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
-import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
+import io.berth.testing.Output;
+import io.berth.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,12 +18,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lambda's own runtime client for Node, from npm, on a real cell. */
+/** Lambda's own runtime client for Node, from npm, on a real cluster. */
 @Tag("long")
 @Timeout(300)
 @Tag("concurrent")
+@ExtendWith(SharedCluster.class)
 class OfficialNodeClientTest {
     private static final Path BUILD =
             Path.of("src/test/resources/functions/node-client/build.sh").toAbsolutePath();
@@ -31,33 +33,25 @@ class OfficialNodeClientTest {
     private static final int SLOTS = 8;
 
     @Test
-    void shouldRunTenThousandCallsEightAtOnce(@TempDir final Path directory) throws Exception {
+    void shouldRunTenThousandCallsEightAtOnce(
+            @TempDir final Path directory, final TestCluster cluster) {
         build(directory);
-        try (Harness cell = new Harness(step -> {})) {
-            final LocalCluster cluster = cell.start(new LocalClusterContext().nodes(1).workers(1));
-            final Said created =
-                    Said.run(
-                            "functions create double --runtime provided --memory 512 --env AWS_LAMBDA_NODEJS_WORKER_COUNT=1",
-                            "--per-sandbox",
-                            SLOTS,
-                            "--reserved",
-                            SLOTS,
-                            "--code",
-                            directory.resolve("code"),
-                            "--ingress",
-                            cluster.ingress());
-            assertEquals(0, created.code(), created::toString);
-            final BerthClient client = cell.own(BerthClient.connect(cluster.ingress()));
+        cluster.berth()
+                .ok(
+                        "functions create double --runtime provided --memory 512 --env AWS_LAMBDA_NODEJS_WORKER_COUNT=1",
+                        "--per-sandbox=" + SLOTS,
+                        "--reserved=" + SLOTS,
+                        "--code=" + directory.resolve("code"));
+        final BerthClient client = cluster.client();
 
-            for (int from = 0; from < 10_000; from += SLOTS) {
-                final List<InvocationFuture> calls =
-                        IntStream.range(from, from + SLOTS)
-                                .mapToObj(event -> call(client, event))
-                                .toList();
-                for (int i = 0; i < SLOTS; i++) {
-                    final InvocationResult result = calls.get(i).join();
-                    assertEquals(Integer.toString(2 * (from + i)), result.text(), result::toString);
-                }
+        for (int from = 0; from < 10_000; from += SLOTS) {
+            final List<InvocationFuture> calls =
+                    IntStream.range(from, from + SLOTS)
+                            .mapToObj(event -> call(client, event))
+                            .toList();
+            for (int i = 0; i < SLOTS; i++) {
+                final InvocationResult result = calls.get(i).join();
+                assertEquals(Integer.toString(2 * (from + i)), result.text(), result::toString);
             }
         }
     }
@@ -69,24 +63,13 @@ class OfficialNodeClientTest {
                 InvokeOptions.defaults().withDeadline(Harness.LIMIT));
     }
 
-    private static void build(final Path directory) throws Exception {
-        List.of("npm", "g++", "xz", "curl").forEach(Installed::program);
+    private static void build(final Path directory) {
+        Program.requireAll("npm", "g++", "xz", "curl");
         assumeTrue(
                 Files.exists(Path.of("/usr/include/node")),
                 "the system's Node and its headers are not installed");
-        final Path said = directory.resolve("said");
-        final Process build =
-                new ProcessBuilder("bash", BUILD.toString())
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(said.toFile())
-                        .start();
-        try {
-            assumeTrue(build.waitFor() != NO_PACKAGES, Files.readString(said));
-            assertEquals(0, build.exitValue(), Files.readString(said));
-        } finally {
-            build.descendants().forEach(ProcessHandle::destroyForcibly);
-            build.destroyForcibly();
-        }
+        final Output build = Program.of("bash", BUILD).in(directory).run();
+        assumeTrue(build.code() != NO_PACKAGES, build::text);
+        build.exits(0);
     }
 }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Short versions of the drills in which warm functions serve without any node. */
 @Tag("long")
-@Tag("waiting")
 @Timeout(240)
 class OutageTest {
     private static final int FUNCTIONS = 4;

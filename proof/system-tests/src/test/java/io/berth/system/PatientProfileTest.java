@@ -1,14 +1,13 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.AeronCounters;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
-import io.berth.proof.harness.Harness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,13 +18,8 @@ import org.junit.jupiter.api.Test;
 class PatientProfileTest {
     @Test
     void shouldKeepALeaderThatPausesAndReplaceOneThatDies() throws IOException {
-        try (Harness harness = new Harness(step -> {})) {
-            final LocalCluster cluster =
-                    harness.start(
-                            new LocalClusterContext()
-                                    .nodes(3)
-                                    .workers(1)
-                                    .failoverProfile("patient"));
+        try (TestCluster harness = TestCluster.of(threeNodes())) {
+            final LocalCluster cluster = harness.local();
             harness.awaitHealthy();
             final NodeView leader = harness.leader();
             final LocalProcess process = cluster.nodes().get(leader.node());

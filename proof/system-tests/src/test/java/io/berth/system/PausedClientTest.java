@@ -1,5 +1,8 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.oneNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.client.CallListener;
@@ -34,18 +37,18 @@ class PausedClientTest {
 
     @Test
     void shouldHearResultsThatHaveComeBeforeItJudgesDeadlines() {
-        try (Fleet fleet = Fleet.start(1)) {
-            fleet.createFunction(FUNCTION, Duration.ofSeconds(10));
+        try (TestCluster cluster = TestCluster.of(oneNode())) {
+            cluster.createFunction(FUNCTION, Duration.ofSeconds(10));
             try (InvokeClient client =
                     InvokeClient.connect(
                             new InvokeClientContext()
-                                    .ingressEndpoints(fleet.cluster.ingress())
+                                    .ingressEndpoints(cluster.ingress())
                                     .listener(new Ends()))) {
                 drive(client, "the balancer's answer", client::isReady);
                 final long startNs = client.nanoTime();
                 final InvokeRequest request =
                         new InvokeRequest()
-                                .functionHandle(client.function(Fleet.TENANT, FUNCTION))
+                                .functionHandle(client.function(TENANT, FUNCTION))
                                 .deadlineNs(DEADLINE_NS);
                 for (int i = 0; i < CALLS; i++) {
                     client.invoke(request, new Payload());
@@ -53,20 +56,19 @@ class PausedClientTest {
                 drive(
                         client,
                         "every run to begin",
-                        () -> fleet.cluster.sumOfWorkers("berth-worker-begun") == CALLS);
+                        () -> cluster.local().sumOfWorkers("berth-worker-begun") == CALLS);
 
                 // The pause: nothing is polled until all runs are over, and all deadlines.
-                Fleet.await(
-                        LIMIT,
+                eventually(
                         "all runs and the deadlines",
                         () ->
-                                fleet.cluster.sumOfWorkers("berth-worker-completed") == CALLS
+                                cluster.local().sumOfWorkers("berth-worker-completed") == CALLS
                                         && client.nanoTime() - startNs > DEADLINE_NS);
 
                 drive(client, "every call to end", () -> client.openCalls() == 0);
                 assertEquals(Map.of("RAN NONE", CALLS), ends);
             }
-            fleet.assertSound();
+            cluster.assertSound();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.oneNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -11,12 +13,11 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.EndReason;
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.drill.WorkerDrills;
 import io.berth.proof.harness.DrillSettings;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.process.ProcessFunctions;
+import io.berth.testing.Program;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -24,9 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Calls that share a sandbox, on a real cell. */
+/** Calls that share a sandbox, on a real cluster. */
 @Tag("long")
-@Tag("waiting")
 @Timeout(300)
 class PerSandboxTest {
     private static final String NAME = "shared";
@@ -48,30 +48,29 @@ class PerSandboxTest {
 
     @Test
     void shouldAnswerACancelAtOnceAndKeepItsSlotUntilTheProcessEnds() {
-        Installed.program("python3");
-        try (Harness cell = new Harness(step -> {})) {
-            final LocalCluster cluster = cell.start(new LocalClusterContext().nodes(1).workers(1));
-            final AdminSession operator = cell.operator();
-            final BerthClient client = cell.own(BerthClient.connect(cluster.ingress()));
-            cell.createFunction(
+        Program.require("python3");
+        try (TestCluster cluster = TestCluster.of(oneNode())) {
+            final AdminSession operator = cluster.operator();
+            final BerthClient client = cluster.client();
+            cluster.createFunction(
                     ProcessFunctions.script(
-                            cluster,
-                            Harness.synthetic(Fleet.TENANT, NAME, Duration.ofMinutes(10), 3, 10),
+                            cluster.local(),
+                            Harness.synthetic(TENANT, NAME, Duration.ofMinutes(10), 3, 10),
                             FunctionRuntime.PYTHON,
                             "app.py",
                             SOURCE));
-            operator.setPerSandbox(Fleet.TENANT, NAME, 4);
+            operator.setPerSandbox(TENANT, NAME, 4);
             final InvocationFuture first = call(client, "hang");
             final InvocationFuture second = call(client, "hang");
             assertEquals("true", call(client, "meet").join().text());
-            cell.await("two calls", () -> operator.status().inFlight() == 2);
+            cluster.await("two calls", () -> operator.status().inFlight() == 2);
             final List<InvocationInfo> hanging = operator.listInvocations();
 
             operator.cancelInvocation(hanging.get(0).invocationId());
-            cell.await("the answer", () -> first.isDone() || second.isDone());
+            cluster.await("the answer", () -> first.isDone() || second.isDone());
             assertEquals("false", call(client, "ask").join().text(), "in another process");
-            cell.await("it to be idle", () -> operator.status().sandboxesIdle() == 1);
-            final FunctionInfo shown = operator.describeFunction(Fleet.TENANT, NAME);
+            cluster.await("it to be idle", () -> operator.status().sandboxesIdle() == 1);
+            final FunctionInfo shown = operator.describeFunction(TENANT, NAME);
             assertEquals(
                     List.of(4, 2, 1), List.of(shown.perSandbox(), shown.inFlight(), shown.busy()));
             assertNotEquals(first.isDone(), second.isDone(), "the other goes on");
@@ -79,7 +78,8 @@ class PerSandboxTest {
             operator.cancelInvocation(hanging.get(1).invocationId());
             assertEquals(EndReason.CANCELLED, first.join().reason());
             assertEquals(EndReason.CANCELLED, second.join().reason());
-            cell.await("the process to end", () -> cell.worker(cluster.worker(0)).sandboxes() == 1);
+            cluster.await(
+                    "the process to end", () -> cluster.worker(cluster.worker(0)).sandboxes() == 1);
             assertEquals(0, operator.status().inFlight());
         }
     }
@@ -89,13 +89,13 @@ class PerSandboxTest {
         final int perSandbox = 4;
         DrillAssert.assertPasses(
                 WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)),
-                new DrillSettings("default", 60, 1, 3, 3, 0, null, false, perSandbox, true),
+                new DrillSettings("patient", 60, 1, 3, 3, 0, null, false, perSandbox, true),
                 null);
     }
 
     private static InvocationFuture call(final BerthClient client, final String event) {
         return client.invoke(
-                Fleet.TENANT + "/" + NAME,
+                TENANT + "/" + NAME,
                 ('"' + event + '"').getBytes(StandardCharsets.UTF_8),
                 InvokeOptions.defaults().withMayBook(false).withDeadline(Duration.ofMinutes(4)));
     }

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -20,8 +22,6 @@ import io.berth.client.protocol.EndReason;
 import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.SnapshotTool;
-import io.berth.ops.local.CounterFile;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.KeepAlivePolicy;
@@ -32,7 +32,7 @@ import io.berth.schemas.protocol.WorkerState;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -47,38 +47,28 @@ import org.junit.jupiter.api.TestMethodOrder;
  * again from a snapshot.
  */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlacementFeaturesTest {
     private static final Duration SHORT = Duration.ofMillis(1);
-    private static final Duration LONG = Duration.ofSeconds(55);
-    private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final Duration DEADLINE = Duration.ofSeconds(80);
+    private static final Duration LONG = Duration.ofMinutes(4);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    private Fleet fleet;
+    /** A deadline that passes, but not before a busy host has brought the balancer's response. */
+    private static final Duration SOON = Duration.ofSeconds(3);
+
+    @AutoClose private TestCluster cluster;
     private AdminSession operator;
 
     @BeforeAll
-    void startFleet() {
-        fleet =
-                Fleet.start(
-                        new LocalClusterContext()
-                                .nodes(3)
-                                .workers(3)
-                                .workerMemoryMb(2_048)
-                                .workerLabel(0, "gpu"));
-        operator = fleet.operator();
+    void start() {
+        cluster =
+                TestCluster.of(threeNodes().workers(3).workerMemoryMb(2_048).workerLabel(0, "gpu"));
+        operator = cluster.own(AdminSession.connect(cluster.local().handle(), LIMIT));
         final PolicySettings policy = operator.policy().settings();
         operator.setPolicy(policy.withUnreservedFloor(1));
-    }
-
-    @AfterAll
-    void stopFleet() {
-        if (fleet != null) {
-            operator.close();
-            fleet.close();
-        }
     }
 
     private static FunctionSettings function(final String tenant, final String name) {
@@ -96,7 +86,7 @@ class PlacementFeaturesTest {
                 name,
                 SandboxKind.SYNTHETIC,
                 "",
-                TimeUnit.SECONDS.toNanos(60),
+                DEADLINE.toNanos(),
                 TimeUnit.MINUTES.toNanos(10),
                 TimeUnit.MILLISECONDS.toNanos(50),
                 128,
@@ -109,9 +99,8 @@ class PlacementFeaturesTest {
 
     private InvocationFuture hold(final String function) {
         final InvocationFuture call =
-                fleet.invoke(function, LONG, InvokeOptions.defaults().withDeadline(DEADLINE));
-        Fleet.await(
-                LIMIT,
+                cluster.invoke(function, LONG, InvokeOptions.defaults().withDeadline(DEADLINE));
+        eventually(
                 function + " to be placed",
                 () ->
                         call.invocationId() != 0
@@ -119,15 +108,16 @@ class PlacementFeaturesTest {
         return call;
     }
 
+    private InvocationFuture queue(final String function) {
+        final InvocationFuture call =
+                cluster.invoke(function, SHORT, InvokeOptions.defaults().withDeadline(DEADLINE));
+        eventually(function + " to wait", () -> call.invocationId() != 0);
+        return call;
+    }
+
     /** Runs that workers have begun. */
     private long begun() {
-        return fleet.cluster.workers().stream()
-                .mapToLong(
-                        worker ->
-                                CounterFile.read(worker)
-                                        .map(file -> file.labelled("berth-worker-begun").orElse(0))
-                                        .orElse(0L))
-                .sum();
+        return cluster.local().sumOfWorkers("berth-worker-begun");
     }
 
     private static boolean isPlaced(final InvocationInfo invocation) {
@@ -135,12 +125,11 @@ class PlacementFeaturesTest {
     }
 
     private InvocationResult call(final String function) {
-        return fleet.invoke(function, SHORT, InvokeOptions.defaults().withDeadline(DEADLINE))
-                .join();
+        return callWithin(function, DEADLINE);
     }
 
     private InvocationResult callWithoutWaiting(final String function) {
-        return fleet.invoke(
+        return cluster.invoke(
                         function,
                         SHORT,
                         InvokeOptions.defaults().withDeadline(LIMIT).withMayWait(false))
@@ -148,7 +137,7 @@ class PlacementFeaturesTest {
     }
 
     private InvocationResult callWithin(final String function, final Duration deadline) {
-        return fleet.invoke(function, SHORT, InvokeOptions.defaults().withDeadline(deadline))
+        return cluster.invoke(function, SHORT, InvokeOptions.defaults().withDeadline(deadline))
                 .join();
     }
 
@@ -186,7 +175,7 @@ class PlacementFeaturesTest {
 
     private void awaitWorker(
             final String name, final String what, final Predicate<WorkerInfo> condition) {
-        Fleet.await(LIMIT, name + " " + what, () -> condition.test(worker(name)));
+        eventually(name + " " + what, () -> condition.test(worker(name)));
     }
 
     @Test
@@ -205,14 +194,11 @@ class PlacementFeaturesTest {
                                         + " retry after "),
                 atLimit.message());
 
-        final InvocationFuture waiting =
-                fleet.invoke("limits/f", SHORT, InvokeOptions.defaults().withDeadline(DEADLINE));
-        Fleet.await(LIMIT, "one to wait", () -> waiting.invocationId() != 0);
-        assertRejected(
-                EndReason.TENANT_QUEUE_FULL, 1, 1, callWithin("limits/f", Duration.ofMillis(100)));
+        final InvocationFuture waiting = queue("limits/f");
+        assertRejected(EndReason.TENANT_QUEUE_FULL, 1, 1, callWithin("limits/f", SOON));
         end(waiting);
 
-        final InvocationResult late = callWithin("limits/f", Duration.ofMillis(500));
+        final InvocationResult late = callWithin("limits/f", SOON);
         assertRejected(EndReason.DEADLINE, 1, 1, late);
         assertEquals(EndReason.TENANT_CONCURRENCY, late.cause());
         end(held);
@@ -248,7 +234,7 @@ class PlacementFeaturesTest {
         operator.createFunction(function("nested", "outer"));
         operator.createFunction(function("nested", "inner"));
         final InvocationFuture outer = hold("nested/outer");
-        final InvocationResult stuck = callWithin("nested/inner", Duration.ofMillis(600));
+        final InvocationResult stuck = callWithin("nested/inner", SOON);
         assertRejected(EndReason.DEADLINE, 1, 1, stuck);
         assertEquals(EndReason.TENANT_CONCURRENCY, stuck.cause());
 
@@ -267,10 +253,8 @@ class PlacementFeaturesTest {
         operator.createFunction(function("ops", "f"));
         final long begunBefore = begun();
         final InvocationFuture running = hold("ops/f");
-        Fleet.await(LIMIT, "it to begin", () -> begun() > begunBefore);
-        final InvocationFuture waiting =
-                fleet.invoke("ops/f", SHORT, InvokeOptions.defaults().withDeadline(DEADLINE));
-        Fleet.await(LIMIT, "one to wait", () -> waiting.invocationId() != 0);
+        eventually("it to begin", () -> begun() > begunBefore);
+        final InvocationFuture waiting = queue("ops/f");
 
         final InvocationInfo queued = operator.describeInvocation(waiting.invocationId());
         assertEquals(InvocationState.QUEUED, queued.state());
@@ -295,17 +279,17 @@ class PlacementFeaturesTest {
 
         // On a worker that hears nothing for a while, nobody knows whether it has begun.
         final int index = Integer.parseInt(placed.worker().substring("worker-".length()));
-        fleet.cluster.worker(index).signal(Signal.STOP);
+        cluster.worker(index).signal(Signal.STOP);
         final InvocationFuture unheard;
         try {
             unheard = hold("ops/f");
             assertTrue(operator.cancelInvocation(unheard.invocationId()));
             assertTrue(operator.cancelInvocation(unheard.invocationId()), "once more is the same");
         } finally {
-            fleet.cluster.worker(index).signal(Signal.CONT);
+            cluster.worker(index).signal(Signal.CONT);
         }
         assertEquals(EndReason.CANCELLED, unheard.join().reason());
-        fleet.awaitWorkers(WorkerState.ACTIVE, 3);
+        cluster.awaitActiveWorkers(3);
     }
 
     @Test
@@ -348,7 +332,9 @@ class PlacementFeaturesTest {
         operator.undrainWorker(busy);
         assertEquals(WorkerState.ACTIVE, worker(busy).state());
 
+        final long begunBefore = begun();
         final InvocationFuture cut = hold("drains/f");
+        eventually("it to begin", () -> begun() > begunBefore);
         final int zone = worker(operator.describeInvocation(cut.invocationId()).worker()).zone();
         operator.evacuateZone(zone, Duration.ofMillis(500));
         assertTrue(operator.policy().isEvacuated(zone));
@@ -362,8 +348,7 @@ class PlacementFeaturesTest {
     }
 
     private void awaitProvisioned(final String tenant, final int count) {
-        Fleet.await(
-                LIMIT,
+        eventually(
                 count + " provisioned sandboxes",
                 () -> {
                     final FunctionInfo kept = describe(tenant, "kept");
@@ -391,28 +376,26 @@ class PlacementFeaturesTest {
         operator.drainWorker("worker-1", Duration.ZERO);
         awaitProvisioned("drains", 3);
         final InvocationFuture running = hold("kept/kept");
-        final InvocationFuture waiting =
-                fleet.invoke("kept/kept", SHORT, InvokeOptions.defaults().withDeadline(DEADLINE));
-        Fleet.await(LIMIT, "one to wait", () -> waiting.invocationId() != 0);
+        final InvocationFuture waiting = queue("kept/kept");
 
-        final int leader = fleet.cluster.awaitLeader(LIMIT);
-        fleet.cluster.node(leader).signal(Signal.TERM);
-        fleet.awaitLeaderOtherThan(leader);
+        final int leader = cluster.local().awaitLeader(LIMIT);
+        cluster.node(leader).signal(Signal.TERM);
+        cluster.awaitLeaderOtherThan(leader);
         assertKept(policy, running, waiting);
-        fleet.restartNode(leader);
+        cluster.restartNode(leader);
 
-        new SnapshotTool(fleet.cluster).take(LIMIT, line -> {});
-        fleet.restartNodes(Signal.TERM);
+        new SnapshotTool(cluster.local()).take(LIMIT, line -> {});
+        cluster.restartNodes(Signal.TERM);
         assertKept(policy, running, waiting);
 
         end(running);
         assertTrue(waiting.join().isOk(), "served by what was freed");
         operator.restoreZone(2);
         operator.undrainWorker("worker-1");
-        fleet.awaitWorkers(WorkerState.ACTIVE, 3);
+        cluster.awaitActiveWorkers(3);
         assertTrue(call("kept/kept").isOk());
-        fleet.awaitNothingHeld(LIMIT);
-        fleet.assertSound();
+        cluster.awaitNothingHeld();
+        cluster.assertSound();
     }
 
     private void assertKept(

@@ -24,6 +24,7 @@ import io.berth.schemas.protocol.WorkerEventsEncoder;
 import io.berth.schemas.protocol.WorkerHelloEncoder;
 import io.berth.schemas.protocol.WorkerPulseEncoder;
 import io.berth.schemas.protocol.WorkerReportEncoder;
+import io.berth.testing.Eventually;
 import io.berth.wire.Identity;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -254,9 +255,9 @@ final class RawSession implements AutoCloseable {
                 .wrapAndApplyHeader(out, 0, new io.aeron.cluster.codecs.MessageHeaderEncoder())
                 .leadershipTermId(session.leadershipTermId())
                 .clusterSessionId(other.session.clusterSessionId());
-        Fleet.await(
+        Eventually.await(
                 LIMIT,
-                "ingress to take a message",
+                () -> "ingress to take a message",
                 () ->
                         session.ingressPublication()
                                         .offer(
@@ -274,9 +275,9 @@ final class RawSession implements AutoCloseable {
     }
 
     void offer(final DirectBuffer buffer, final int offset, final int length) {
-        Fleet.await(
+        Eventually.await(
                 LIMIT,
-                "ingress to take a message",
+                () -> "ingress to take a message",
                 () -> {
                     session.pollEgress();
                     return session.offer(buffer, offset, length) > 0;

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** A peer that is back on a new session before the close of its old one is logged (rule 6). */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 class ReconnectTest {
     private static final Duration GRACE = Duration.ofSeconds(2);
 
@@ -35,18 +37,15 @@ class ReconnectTest {
     @Test
     void shouldKeepAClientThatIsBackBeforeItsOldSessionCloses() {
         final LocalClusterContext context =
-                new LocalClusterContext()
-                        .nodes(3)
-                        .workers(1)
-                        .nodeProperty("berth.cell.client.grace", "2s");
-        try (Fleet fleet = Fleet.start(context);
+                threeNodes().nodeProperty("berth.cell.client.grace", "2s");
+        try (TestCluster cluster = TestCluster.of(context);
                 MediaDriver driver = RawSession.launchDriver();
-                RawSession older = new RawSession(driver, fleet.cluster.ingress());
-                RawSession newer = new RawSession(driver, fleet.cluster.ingress())) {
-            fleet.createFunction("f", Duration.ofSeconds(30));
+                RawSession older = new RawSession(driver, cluster.ingress());
+                RawSession newer = new RawSession(driver, cluster.ingress())) {
+            cluster.createFunction("f", Duration.ofSeconds(30));
             older.clientHello(1, 0, 0, 0);
             final ClientWelcomeDecoder first = welcome(older);
-            older.resolve(Fleet.TENANT, "f");
+            older.resolve(TENANT, "f");
             final FunctionResolvedDecoder function =
                     new FunctionResolvedDecoder()
                             .wrapAndApplyHeader(
@@ -56,8 +55,7 @@ class ReconnectTest {
 
             newer.clientHello(2, first.clientId(), first.secretHigh(), first.secretLow());
             assertEquals(first.clientId(), welcome(newer).clientId());
-            Fleet.await(
-                    Duration.ofSeconds(10),
+            cluster.await(
                     "the superseded session to be closed",
                     () -> {
                         newer.drain();
@@ -66,8 +64,7 @@ class ReconnectTest {
 
             // Had the close of the old session counted, the grace would be over after this.
             final long graceOverNs = System.nanoTime() + GRACE.multipliedBy(2).toNanos();
-            Fleet.await(
-                    GRACE.multipliedBy(4),
+            cluster.await(
                     "more than the grace to pass",
                     () -> {
                         newer.drain();
@@ -82,26 +79,26 @@ class ReconnectTest {
             assertEquals(invocation, end.invocationId());
             assertEquals(InvocationState.CANCELLED, end.end());
             assertEquals(0, end.token());
-            fleet.awaitNothingHeld(Duration.ofSeconds(20));
-            fleet.assertSound();
+            cluster.awaitNothingHeld();
+            cluster.assertSound();
         }
     }
 
     @Test
     void shouldKeepAWorkerAndItsRunThatIsBackBeforeItsOldSessionCloses() {
-        final LocalClusterContext context = new LocalClusterContext().nodes(3).workers(0);
-        try (Fleet fleet = Fleet.start(context);
+        final LocalClusterContext context = threeNodes().workers(0);
+        try (TestCluster cluster = TestCluster.of(context);
                 MediaDriver driver = RawSession.launchDriver();
-                RawSession client = new RawSession(driver, fleet.cluster.ingress());
-                RawSession newer = new RawSession(driver, fleet.cluster.ingress())) {
-            fleet.createFunction("f", Duration.ofSeconds(30));
+                RawSession client = new RawSession(driver, cluster.ingress());
+                RawSession newer = new RawSession(driver, cluster.ingress())) {
+            cluster.createFunction("f", Duration.ofSeconds(30));
             client.clientHello(3, 0, 0, 0);
             final long clientId = welcome(client).clientId();
-            client.resolve(Fleet.TENANT, "f");
+            client.resolve(TENANT, "f");
             final long functionId = resolved(client).functionId();
             final WorkerWelcomeDecoder first;
             final PlacedDecoder placed;
-            try (RawSession older = new RawSession(driver, fleet.cluster.ingress())) {
+            try (RawSession older = new RawSession(driver, cluster.ingress())) {
                 older.workerHello(1, 4711, 0, 0, "by-hand", "127.0.0.1:9");
                 first = workerWelcome(older);
                 assertEquals(BooleanType.FALSE, first.resumed());
@@ -128,7 +125,7 @@ class ReconnectTest {
                     placed.token());
 
             pulseForLongerThanSilence(newer, second);
-            assertOneActiveWorker(fleet, second.registrationEpoch());
+            assertOneActiveWorker(cluster, second.registrationEpoch());
 
             newer.workerEvent(
                     second.workerId(),
@@ -137,12 +134,12 @@ class ReconnectTest {
                     placed.sandboxId(),
                     placed.token(),
                     WorkerEventKind.COMPLETED);
-            fleet.awaitNothingHeld(Duration.ofSeconds(20));
+            cluster.awaitNothingHeld();
             client.resync(clientId, 0, 1);
             final EndedDecoder end = ended(client);
             assertEquals(placed.invocationId(), end.invocationId());
             assertEquals(InvocationState.COMPLETED, end.end());
-            fleet.assertSound();
+            cluster.assertSound();
         }
     }
 
@@ -161,13 +158,13 @@ class ReconnectTest {
         }
     }
 
-    private static void assertOneActiveWorker(final Fleet fleet, final long registrationEpoch) {
-        try (AdminSession operator = fleet.operator()) {
-            assertEquals(1, operator.listWorkers().size());
-            final WorkerInfo worker = operator.listWorkers().get(0);
-            assertEquals(WorkerState.ACTIVE, worker.state());
-            assertEquals(registrationEpoch, worker.registrationEpoch());
-        }
+    private static void assertOneActiveWorker(
+            final TestCluster cluster, final long registrationEpoch) {
+        final AdminSession operator = cluster.newOperator();
+        assertEquals(1, operator.listWorkers().size());
+        final WorkerInfo worker = operator.listWorkers().get(0);
+        assertEquals(WorkerState.ACTIVE, worker.state());
+        assertEquals(registrationEpoch, worker.registrationEpoch());
     }
 
     private FunctionResolvedDecoder resolved(final RawSession session) {

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.testing.Berth.BERTH;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,10 +24,13 @@ import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalKeys;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Harness;
+import io.berth.testing.Http;
+import io.berth.testing.Program;
 import io.berth.transport.FreePorts;
 import io.berth.wire.AccessList;
 import io.berth.wire.Route;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -53,7 +58,7 @@ class ReleasedClusterTest {
 
     @BeforeEach
     void requirePython() {
-        Installed.program("python3");
+        Program.require("python3");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -118,7 +123,7 @@ class ReleasedClusterTest {
             assertFrameLengthAfterBackup(1_216, cluster, directory.resolve("second"));
             assertEquals(
                     "all tested paths work",
-                    Said.run("cluster check-network --dir", cluster.directory()).out().strip());
+                    BERTH.run("cluster check-network --dir", cluster.directory()).out().strip());
         }
     }
 
@@ -198,10 +203,8 @@ class ReleasedClusterTest {
         assertPage(cluster, "site", "/pages/7", "layer two");
         assertPage(cluster, "manual", "/page", "layer two");
 
-        final Said rollback =
-                Said.run("apps rollback site --tenant web --dir", cluster.directory());
+        BERTH.ok("apps rollback site --tenant web --dir", cluster.directory());
 
-        assertEquals(0, rollback.code(), rollback::toString);
         assertPage(cluster, "site", "/pages/7", "layer one");
     }
 
@@ -210,10 +213,11 @@ class ReleasedClusterTest {
             throws IOException {
         // A front end may keep a route for a second.
         final long deadlineNs = System.nanoTime() + Harness.LIMIT.toNanos();
+        final int port = URI.create(cluster.frontEnds().url(0)).getPort();
         String response;
         do {
-            response = SiteRequests.get(cluster.frontEnds().url(0), site + ".web.localhost", path);
-            assertTrue(response.startsWith("HTTP/1.1 200"), response);
+            response = Http.sendToHost(port, site + ".web.localhost", "GET " + path, "");
+            assertTrue(response.startsWith("200 "), response);
         } while (!response.contains(text) && System.nanoTime() - deadlineNs < 0);
         assertTrue(response.contains(text), response);
     }
@@ -247,8 +251,7 @@ class ReleasedClusterTest {
         store.pauseStore(false);
         store.pause("default", "greeter", false);
 
-        Fleet.await(
-                Harness.LIMIT,
+        eventually(
                 "the stored events to run",
                 () -> store.status().counts().done() == payloads.length);
     }

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A cell that is put back to a backup (rule 2). */
 @Tag("long")
-@Tag("waiting")
 class RestoreTest {
     @Test
     @Timeout(240)

@@ -1,5 +1,6 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cell of a release is brought to this version node by node, while it works. */
 @Tag("long")
-@Tag("concurrent")
 class RollingUpgradeTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -35,7 +35,7 @@ class RollingUpgradeTest {
         try (MixedFleet started =
                 new MixedFleet(release, release.runNodes(new LocalClusterContext().nodes(3)))) {
             mixed = started;
-            cluster = mixed.fleet.cluster;
+            cluster = mixed.fleet.local();
             for (final String side : MixedFleet.SIDES) {
                 mixed.createFunctionOn(side);
             }
@@ -72,12 +72,12 @@ class RollingUpgradeTest {
     }
 
     private void raiseLevelWithout(final int old, final int leader, final int level) {
-        try (AdminSession operator = mixed.fleet.operator()) {
+        try (AdminSession operator = mixed.fleet.newOperator()) {
             operator.setFeatureLevel(level);
         }
         restart(leader);
         cluster.start(cluster.node(old));
-        Fleet.await(LIMIT, "the old node to end", () -> !cluster.node(old).isRunning());
+        eventually("the old node to end", () -> !cluster.node(old).isRunning());
     }
 
     private void restart(final int node) {

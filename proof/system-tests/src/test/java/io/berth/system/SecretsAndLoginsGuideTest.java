@@ -2,6 +2,7 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -10,14 +11,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("concurrent")
 @Timeout(300)
 class SecretsAndLoginsGuideTest {
     @TempDir private Path directory;
 
     @Test
     void shouldPrintWhatThePageShows() throws Exception {
-        Installed.program("node");
-        Installed.program("curl");
+        Program.requireAll("node", "curl");
         final Path provider = Guide.ROOT.resolve("node_modules/.bin/oauth2-mock-server");
         assumeTrue(Files.exists(provider), "npm ci has not been run");
         try (Guide guide = new Guide("docs/guides/secrets-and-logins.md", directory)) {

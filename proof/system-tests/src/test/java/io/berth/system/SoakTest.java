@@ -1,16 +1,16 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.parse;
+import static io.berth.system.TestCluster.read;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.berth.ops.BerthCommand;
-import java.io.ByteArrayOutputStream;
+import io.berth.testing.Output;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -19,19 +19,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short soak with all that it can do but strikes. */
 @Tag("long")
-@Tag("waiting")
 class SoakTest {
     @TempDir Path directory;
 
     @Test
     void shouldRampBurstDrawCarryRecordAndWatch() throws IOException {
         final String text = soak();
-        assertTrue(text.contains("minute 1: "), text);
-        assertTrue(text.contains("run too short to assess resource growth: "), text);
+        assertHas(text, "minute 1: ", "run too short to assess resource growth: ");
         assertTrue(Files.readString(Path.of(file("soak.hlog"))).contains("Tag=placement"));
         assertTrue(Files.size(Path.of(file("soak.hgrm"))) > 0);
         assertTrue(Files.size(Path.of(file("soak.png"))) > 1_000);
-        final JsonNode report = new ObjectMapper().readTree(Path.of(file("soak.json")).toFile());
+        final JsonNode report = parse(read(Path.of(file("soak.json"))));
         checkCalls(report);
         checkProcesses(report);
     }
@@ -39,18 +37,17 @@ class SoakTest {
     @Test
     void shouldCallProcessesOverHttpAndPlotTheirPercentiles() throws IOException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "needs python3");
-        final Said said =
-                Said.run(
+        final Output said =
+                BERTH.run(
                         "soak --start --nodes 1 --workers 1 --runtime python --functions 1 --rate 20"
                                 + " --duration 16s --deploy-every 10s --stall-every 10s --warm-up 2s --json="
                                 + file("http.json")
                                 + " --percentiles",
                         file("http.svg"));
 
-        assertEquals(0, said.code(), said::toString);
-        final JsonNode report = new ObjectMapper().readTree(Path.of(file("http.json")).toFile());
-        assertTrue(said.toString().contains("deployed soak-0"), said::toString);
-        assertTrue(said.toString().contains("paused front-end-0"), said::toString);
+        said.exits(0).has("deployed soak-0", "paused front-end-0");
+        final JsonNode report = parse(read(Path.of(file("http.json"))));
+
         assertEquals(320, report.get("completed").asInt(), report::toString);
         assertEquals(0, report.get("damagedResults").asInt(), report::toString);
         assertTrue(report.at("/watch/processes/front-end-0/threads").asInt() > 1, report::toString);
@@ -70,12 +67,7 @@ class SoakTest {
                                 file("soak.hgrm"),
                                 file("soak.png"),
                                 file("soak.json"));
-        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        final PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        final int code = BerthCommand.execute(stream, stream, (options + files).split(" "));
-        final String text = printed.toString(StandardCharsets.UTF_8);
-        assertEquals(0, code, text);
-        return text;
+        return BERTH.expect(0, options + files).text();
     }
 
     private static void checkCalls(final JsonNode report) {

@@ -1,15 +1,13 @@
 package io.berth.system;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.berth.system.TestCluster.productionNodes;
+import static io.berth.testing.Texts.assertHas;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.ElectionState;
-import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
-import io.berth.proof.harness.Harness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -27,19 +25,16 @@ class StalledCandidateTest {
 
     @Test
     void shouldElectALeaderAfterTheCandidateStalledUntilItsVotesExpired() throws IOException {
-        try (Harness harness = new Harness(step -> {})) {
-            final LocalCluster cluster =
-                    harness.start(
-                            new LocalClusterContext()
-                                    .nodes(3)
-                                    .workers(1)
-                                    .nodeProperty("berth.failover.election.timeout", "500ms"));
-            harness.awaitHealthy();
-            final NodeView leader = harness.leader();
-            final List<LocalProcess> followers = new ArrayList<>(cluster.nodes());
-            harness.strike(Signal.KILL, followers.remove(leader.node()));
+        try (TestCluster cluster =
+                TestCluster.of(
+                        productionNodes()
+                                .nodeProperty("berth.failover.election.timeout", "500ms"))) {
+            cluster.awaitHealthy();
+            final NodeView leader = cluster.leader();
+            final List<LocalProcess> followers = new ArrayList<>(cluster.local().nodes());
+            cluster.strike(Signal.KILL, followers.remove(leader.node()));
             final AtomicReference<LocalProcess> candidate = new AtomicReference<>();
-            harness.await(
+            cluster.await(
                     "a candidate",
                     () -> {
                         followers.stream()
@@ -48,11 +43,11 @@ class StalledCandidateTest {
                         return candidate.get() != null;
                     });
 
-            harness.stall(candidate.get(), STALL);
+            cluster.stall(candidate.get(), STALL);
 
-            harness.awaitLeaderAfter(leader.term());
+            cluster.awaitLeaderAfter(leader.term());
             final String log = Files.readString(candidate.get().logFile());
-            assertTrue(log.contains("its votes expired"), log);
+            assertHas(log, "its votes expired");
         }
     }
 

@@ -1,5 +1,8 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.eventually;
+import static io.berth.system.TestCluster.productionNodes;
+import static io.berth.system.TestCluster.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,21 +17,12 @@ import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.aeron.driver.MediaDriver;
 import io.berth.cluster.TermVersion;
-import io.berth.ops.admin.AdminSession;
-import io.berth.ops.cluster.Digests;
-import io.berth.ops.local.ClusterStarter;
+import io.berth.config.ProcessProperties;
 import io.berth.ops.local.CounterFile;
-import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Supervisor;
 import io.berth.placement.state.FeatureLevel;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -52,7 +46,7 @@ class StuckElectionTest {
 
     @Test
     void shouldStartANodeAgainThatWaitsForALeaderWhichHasGivenUp() {
-        try (LocalCluster cluster = startCluster("9s")) {
+        try (TestCluster cluster = start("9s")) {
             final LocalProcess victim = cluster.node(VICTIM);
             final long term = leaveToCanvass(cluster);
             tell(victim, leadership(term, term + 1, NONE, 0));
@@ -63,31 +57,31 @@ class StuckElectionTest {
 
     @Test
     void shouldStartANodeAgainThatHasAppliedMoreThanItsNewLeaderHas() {
-        try (LocalCluster cluster = startCluster("10m")) {
+        try (TestCluster cluster = start("10m")) {
             final LocalProcess victim = cluster.node(VICTIM);
-            final long shorterLog = cluster.view(VICTIM).commitPosition();
-            try (AdminSession operator = AdminSession.connect(cluster.handle())) {
-                operator.status();
-            }
-            await("a longer log", () -> cluster.view(VICTIM).commitPosition() > shorterLog);
+            final long shorterLog = cluster.local().view(VICTIM).commitPosition();
+            cluster.status();
+            eventually(
+                    "a longer log",
+                    () -> cluster.local().view(VICTIM).commitPosition() > shorterLog);
             final long term = leaveToCanvass(cluster);
             tell(victim, leadership(term, term + 1, NONE, Long.MAX_VALUE));
-            await(
+            eventually(
                     "the node to apply its whole log",
-                    () -> cluster.view(VICTIM).commitPosition() > shorterLog);
+                    () -> cluster.local().view(VICTIM).commitPosition() > shorterLog);
             awaitElection(victim, ElectionState.CANVASS);
             tell(victim, leadership(term, term + 2, shorterLog, shorterLog));
 
-            await("the node to restart in its process", () -> hasRestartedInProcess(victim));
-            cluster.startNodes();
-            await("all nodes to lead or follow", () -> doAllLeadOrFollow(cluster));
-            assertSound(cluster);
+            eventually("the node to restart in its process", () -> hasRestartedInProcess(victim));
+            cluster.local().startNodes();
+            eventually("all nodes to lead or follow", cluster::doAllLeadOrFollow);
+            assertTrue(cluster.haveOneState(), () -> cluster.local().views().toString());
         }
     }
 
     @Test
     void shouldKeepItsVoteForLongerThanACandidateCountsIt() {
-        try (LocalCluster cluster = startCluster("9s")) {
+        try (TestCluster cluster = start("9s")) {
             final LocalProcess victim = cluster.node(VICTIM);
             final long term = leaveToCanvass(cluster);
             tell(victim, voteRequest(term, term + 2));
@@ -99,70 +93,37 @@ class StuckElectionTest {
         }
     }
 
-    private static LocalCluster startCluster(final String electionLimit) {
-        final LocalCluster cluster =
-                LocalCluster.create(
-                        new LocalClusterContext()
-                                .nodes(3)
-                                .workers(0)
-                                .nodeProperty("berth.election.limit", electionLimit));
-        try {
-            new ClusterStarter(cluster, line -> {}).start();
-            return cluster;
-        } catch (final RuntimeException | Error ex) {
-            cluster.close();
-            throw ex;
-        }
+    private static TestCluster start(final String electionLimit) {
+        return TestCluster.of(
+                productionNodes().workers(0).nodeProperty("berth.election.limit", electionLimit));
     }
 
     /** Ends all nodes and starts one, which looks for the others. @return the last term. */
-    private static long leaveToCanvass(final LocalCluster cluster) {
-        final long term = cluster.view(VICTIM).term();
-        cluster.nodes().forEach(node -> assertTrue(node.stop(LIMIT), node.name()));
-        cluster.start(cluster.node(VICTIM));
+    private static long leaveToCanvass(final TestCluster cluster) {
+        final long term = cluster.local().view(VICTIM).term();
+        cluster.local().nodes().forEach(node -> assertTrue(node.stop(LIMIT), node.name()));
+        cluster.local().start(cluster.node(VICTIM));
         awaitElection(cluster.node(VICTIM), ElectionState.CANVASS);
         return term;
     }
 
-    private static void assertStartedAgainAndSound(final LocalCluster cluster) {
+    private static void assertStartedAgainAndSound(final TestCluster cluster) {
         final LocalProcess victim = cluster.node(VICTIM);
-        try (Supervisor supervisor = new Supervisor(cluster, line -> {}).start()) {
-            await("the node to be started again", () -> supervisor.restarts(victim) == 1);
-            cluster.startNodes();
-            await("all nodes to lead or follow", () -> doAllLeadOrFollow(cluster));
+        try (Supervisor supervisor = new Supervisor(cluster.local(), line -> {}).start()) {
+            eventually("the node to be started again", () -> supervisor.restarts(victim) == 1);
+            cluster.local().startNodes();
+            eventually("all nodes to lead or follow", cluster::doAllLeadOrFollow);
             assertEquals(1, supervisor.restarts(victim), victim::lastLogLine);
         }
-        assertSound(cluster);
+        assertTrue(cluster.haveOneState(), () -> cluster.local().views().toString());
     }
 
     private static boolean hasRestartedInProcess(final LocalProcess node) {
-        try {
-            return Files.readString(node.logFile())
-                    .matches("(?s).*stopped for a restart.*: ready.*");
-        } catch (final IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
-    private static void assertSound(final LocalCluster cluster) {
-        try (AdminSession operator = AdminSession.connect(cluster.handle())) {
-            assertTrue(
-                    Digests.markAndCompare(operator, cluster, LIMIT),
-                    () -> cluster.views().toString());
-        }
-    }
-
-    private static boolean doAllLeadOrFollow(final LocalCluster cluster) {
-        return cluster.views().stream()
-                .allMatch(view -> view.isLeader() || "FOLLOWER".equals(view.role()));
+        return read(node.logFile()).matches("(?s).*stopped for a restart.*: ready.*");
     }
 
     private static void awaitElection(final LocalProcess node, final ElectionState state) {
-        await(node.name() + " in " + state, () -> election(node) == state.code());
-    }
-
-    private static void await(final String what, final java.util.function.BooleanSupplier is) {
-        Fleet.await(LIMIT, what, is);
+        eventually(node.name() + " in " + state, () -> election(node) == state.code());
     }
 
     private static long election(final LocalProcess node) {
@@ -236,19 +197,16 @@ class StuckElectionTest {
                         aeron.addPublication(
                                 channel,
                                 ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT)) {
-            await("the message to leave", () -> publication.offer(message) > 0);
-            await("the message to arrive", () -> election(node) != ElectionState.CANVASS.code());
+            eventually("the message to leave", () -> publication.offer(message) > 0);
+            eventually(
+                    "the message to arrive", () -> election(node) != ElectionState.CANVASS.code());
         }
     }
 
     private static String consensusEndpoint(final LocalProcess node) {
-        final Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(node.directory().resolve("node.properties"))) {
-            properties.load(in);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        final ProcessProperties properties =
+                ProcessProperties.load(node.directory().resolve("node.properties"));
         // 0,ingress,consensus,log,catch-up,archive|1,…
-        return properties.getProperty("berth.cluster.members").split("\\|")[VICTIM].split(",")[2];
+        return properties.text("berth.cluster.members").split("\\|")[VICTIM].split(",")[2];
     }
 }

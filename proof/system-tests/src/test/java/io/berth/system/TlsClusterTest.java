@@ -1,7 +1,10 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.read;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,12 +13,13 @@ import io.berth.client.AdminClient;
 import io.berth.concurrent.Await;
 import io.berth.config.ProcessProperties;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.KeyRole;
-import io.berth.system.lambda.LambdaCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Http;
+import io.berth.testing.Program;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.TlsServer;
 import io.berth.tls.TlsSettings;
@@ -23,10 +27,7 @@ import io.berth.wire.Grant;
 import io.berth.wire.KeyOrder;
 import io.berth.wire.NodeProof;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -35,10 +36,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -53,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One process of each kind, with keys, required TLS and certificates that last half a minute. */
 @Tag("long")
+@Tag("concurrent")
 @Timeout(400)
 class TlsClusterTest {
     private static final String SITE = "web.later.apps.example";
@@ -68,8 +68,9 @@ class TlsClusterTest {
             "export const handler = async () => 'status ' + (await fetch(process.env.AWS_ENDPOINT_URL + '/live')).status;";
 
     @TempDir private Path directory;
-    private LambdaCluster harness;
+    private TestCluster harness;
     private LocalCluster cluster;
+    private Berth berth;
     private TlsSettings tls;
 
     @AfterEach
@@ -82,15 +83,14 @@ class TlsClusterTest {
 
     @Test
     void shouldIssueRenewAndKeepTheCertificatesOfAllProcesses() throws Exception {
-        Installed.program("python3");
-        Installed.program("node");
+        Program.requireAll("python3", "node");
         assertNoTlsIsLoadedWhileItIsOff();
         restartWithTls();
         assertFrontEndWaitsForItsKey();
         assertFunctionsTrustTheFrontEnd();
 
-        berth("functions create later/page --code", directory.resolve("python.py"));
-        berth("routes add web GET / page --tenant later");
+        berth.ok("functions create later/page --code", directory.resolve("python.py"));
+        berth.ok("routes add web GET / page --tenant later");
         assertTrue(get(SITE, "/").contains("status 200"));
         assertThrows(SSLException.class, () -> get("web.nobody.apps.example", "/"));
 
@@ -102,7 +102,7 @@ class TlsClusterTest {
                         Duration.ofSeconds(1),
                         () -> Collections.disjoint(first, certificates())),
                 "a certificate was not renewed");
-        assertTrue(berth("logs python").contains("marked line"));
+        assertHas(berth.ok("logs python"), "marked line");
 
         assertTrue(cluster.node(0).stop(Harness.LIMIT));
         assertTrue(harness.frontEnd(0).stop(Harness.LIMIT));
@@ -115,11 +115,9 @@ class TlsClusterTest {
         final Path lists = Files.createDirectory(directory.resolve("classes"));
         final String option = "-Xlog:class+load:file=" + lists.resolve("%p");
         harness =
-                new LambdaCluster(
-                        new LocalClusterContext()
-                                .nodes(1)
+                TestCluster.of(
+                        oneNode()
                                 .eventMembers(1)
-                                .workers(1)
                                 .frontEnds(1)
                                 .nodeJvmOption(option)
                                 .eventJvmOption(option)
@@ -127,10 +125,11 @@ class TlsClusterTest {
                                 .frontEndJvmOption(option));
         cluster = harness.cluster();
         cluster.keyFile(operatorKey());
-        berth(
+        berth = harness.berth().with("--key", operatorKey());
+        berth.ok(
                 "functions create python --timeout 30s --code",
                 Files.writeString(directory.resolve("python.py"), PYTHON));
-        berth("logs python");
+        berth.ok("logs python");
         final Pattern ofTls =
                 Pattern.compile(
                         " (org.bouncycastle|io.netty.handler.ssl.(Ssl|Jdk)\\w+r |sun.security.ssl.SSL)");
@@ -148,7 +147,7 @@ class TlsClusterTest {
     }
 
     private void restartWithTls() throws IOException {
-        berth("keys require");
+        berth.ok("keys require");
         cluster.stop();
         tls = new TlsSettings(TlsSettings.Mode.REQUIRED, TlsFiles.distribute(cluster));
         ClusterTls.use(cluster.ingress(), tls);
@@ -185,18 +184,18 @@ class TlsClusterTest {
     }
 
     private void assertFunctionsTrustTheFrontEnd() throws IOException {
-        berth(
+        berth.ok(
                 "functions create node --timeout 30s --code",
                 Files.writeString(directory.resolve("node.mjs"), NODE));
         FunctionJar.write(directory.resolve("java.jar"), TrustingFunction.class);
-        berth(
+        berth.ok(
                 "functions create java --timeout 30s --memory 512 --runtime java --handler",
                 TrustingFunction.class.getName() + "::handle",
                 "--code",
                 directory.resolve("java.jar"));
-        assertTrue(berth("invoke python").contains("status 200, True"));
-        assertTrue(berth("invoke node").contains("status 200"));
-        assertTrue(berth("invoke java {}").contains("status 200"));
+        assertHas(berth.ok("invoke python"), "status 200, True");
+        assertHas(berth.ok("invoke node"), "status 200");
+        assertHas(berth.ok("invoke java {}"), "status 200");
     }
 
     private void assertCommandsFindTheCa() throws Exception {
@@ -207,42 +206,24 @@ class TlsClusterTest {
         Files.createDirectories(advised.getParent());
         Files.copy(tls.authority(), advised);
         status("", 0);
-        run("", 0, "cluster", "check-network");
+        run("", 0, "cluster check-network");
 
-        final int port = workerPort();
-        assertEquals(
-                TlsServer.UPGRADE_REQUIRED,
-                ((HttpURLConnection)
-                                URI.create("http://127.0.0.1:" + port)
-                                        .toURL()
-                                        .openConnection(Proxy.NO_PROXY))
-                        .getResponseCode());
+        Http.get("http://127.0.0.1:" + workerPort()).expect(TlsServer.UPGRADE_REQUIRED);
     }
 
     /** Runs a command that learns the event store's address from the node. */
-    private String status(final String variable, final int exitCode) throws Exception {
-        return run(variable, exitCode, "events", "list");
+    private String status(final String variable, final int exitCode) {
+        return run(variable, exitCode, "events list");
     }
 
-    private String run(
-            final String variable, final int exitCode, final String group, final String verb)
-            throws Exception {
-        final ProcessBuilder command =
-                BerthProcess.of(
-                                directory,
-                                group,
-                                verb,
-                                "--ingress",
-                                cluster.ingress(),
-                                "--key",
-                                operatorKey().toString())
-                        .redirectErrorStream(true);
-        command.environment()
-                .putAll(Map.of("XDG_CONFIG_HOME", directory.toString(), "BERTH_CA", variable));
-        final Process process = command.start();
-        final String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(exitCode, process.waitFor(), output);
-        return output;
+    private String run(final String variable, final int exitCode, final String words) {
+        return BERTH.inChild(
+                        directory, words, "--ingress", cluster.ingress(), "--key", operatorKey())
+                .variable("XDG_CONFIG_HOME", directory)
+                .variable("BERTH_CA", variable)
+                .run()
+                .exits(exitCode)
+                .text();
     }
 
     private List<X509Certificate> certificates() {
@@ -318,23 +299,7 @@ class TlsClusterTest {
     private void awaitLog(final LocalProcess process, final String text) {
         harness.await(
                 "'" + text + "' in the log of " + process.name(),
-                () -> assertDoesNotThrow(() -> Files.readString(process.logFile())).contains(text));
-    }
-
-    private String berth(final String words, final Object... more) {
-        final Said said =
-                Said.run(
-                        words,
-                        Stream.concat(
-                                        Stream.of(more),
-                                        Stream.of(
-                                                "--dir",
-                                                cluster.directory(),
-                                                "--key",
-                                                operatorKey()))
-                                .toArray());
-        assertEquals(0, said.code(), said::toString);
-        return said.out();
+                () -> read(process.logFile()).contains(text));
     }
 
     private Path operatorKey() {

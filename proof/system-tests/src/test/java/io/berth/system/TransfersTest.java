@@ -1,5 +1,8 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.testing.Texts.assertHas;
 import static io.berth.wire.PayloadLimits.INLINE;
 import static io.berth.wire.PayloadLimits.STREAMED;
 import static io.berth.wire.PayloadLimits.WHOLE;
@@ -11,9 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.BerthClient;
+import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationFuture;
 import io.berth.client.InvocationResult;
-import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.client.PayloadSource;
 import io.berth.client.ResultStream;
@@ -23,12 +26,10 @@ import io.berth.concurrent.Await;
 import io.berth.ops.BerthCommand;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.admin.InvokeTool;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.BookingMode;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.ResultAttributes;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
@@ -46,8 +47,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -56,17 +58,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Large payloads and streams on a real cell. Each wait ends with the deadline of its call. */
+/** Large payloads and streams on a real cluster. Each wait ends with the deadline of its call. */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TransfersTest {
-    private static final String FUNCTION = Fleet.TENANT + "/writer";
+    private static final String FUNCTION = TENANT + "/writer";
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final InvokeOptions OPTIONS = InvokeOptions.defaults().withDeadline(LIMIT);
 
     @TempDir static Path directory;
-    private static Fleet fleet;
+    @AutoClose private static TestCluster cluster;
     private static BerthClient client;
 
     /** Sends a long payload back. A short one says how many bytes to stream, and what then. */
@@ -93,26 +95,15 @@ class TransfersTest {
 
     @BeforeAll
     static void start() {
-        fleet = Fleet.start(new LocalClusterContext().nodes(1).workers(1));
-        client = fleet.client();
-        final String code = FunctionJar.write(directory.resolve("writer.jar"), Writer.class);
-        try (AdminSession operator = fleet.operator()) {
-            for (final String name : List.of("writer", "booked")) {
-                operator.createFunction(
-                        Harness.synthetic(Fleet.TENANT, name, LIMIT, 12, 100)
-                                .with(
-                                        s -> {
-                                            s.kind = SandboxKind.HANDLER;
-                                            s.code = code;
-                                        }));
-            }
-            operator.setBookings(Fleet.TENANT, "booked", BookingMode.ON);
+        cluster = TestCluster.of(oneNode());
+        client = cluster.client();
+        final Consumer<FunctionSettings.Draft> code =
+                FunctionJar.asCode(directory.resolve("writer.jar"), Writer.class);
+        final AdminSession operator = cluster.newOperator();
+        for (final String name : List.of("writer", "booked")) {
+            operator.createFunction(Harness.synthetic(TENANT, name, LIMIT, 12, 100).with(code));
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        fleet.close();
+        operator.setBookings(TENANT, "booked", BookingMode.ON);
     }
 
     @Test
@@ -139,19 +130,15 @@ class TransfersTest {
                                 new ByteArrayInputStream(bytes, 1, WHOLE),
                                 WHOLE,
                                 OPTIONS));
-        fleet.awaitNothingHeld(LIMIT);
+        cluster.awaitNothingHeld(LIMIT);
     }
 
     @Test
     void shouldCarrySixMegabytesBothWaysUnderABooking() {
-        final String function = Fleet.TENANT + "/booked";
+        final String function = TENANT + "/booked";
         final byte[] bytes = new byte[WHOLE];
         new SplittableRandom(2).nextBytes(bytes);
-        try (BerthClient booking =
-                BerthClient.connect(
-                        new InvokeClientContext()
-                                .ingressEndpoints(fleet.cluster.ingress())
-                                .bookings(true))) {
+        try (BerthClient booking = cluster.newBookingClient()) {
             final BooleanSupplier sharesItsBooking =
                     () -> {
                         booking.invoke(function, order(1, "end"), OPTIONS).join();
@@ -180,9 +167,9 @@ class TransfersTest {
                         "writer",
                         "100000 end",
                         "--tenant",
-                        Fleet.TENANT,
+                        TENANT,
                         "--ingress",
-                        fleet.cluster.ingress());
+                        cluster.ingress());
 
         assertEquals("berth: cannot write the result to standard output\n", said.toString(UTF_8));
         assertEquals(2, code);
@@ -202,7 +189,7 @@ class TransfersTest {
         assertEquals(
                 "result of 65537 bytes is above the limit of 65536",
                 ReleasedPeersTest.askReleasedClient(
-                        Released.first(), fleet, "writer", INLINE + 1 + " end", "text"));
+                        Released.first(), cluster, "writer", INLINE + 1 + " end", "text"));
     }
 
     @Test
@@ -232,15 +219,15 @@ class TransfersTest {
     void shouldPrintWhatCameBeforeAnErrorAndBringTheLog() {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final InvokeTool.Answer answer =
-                new InvokeTool(fleet.cluster.handle(), LIMIT)
+                new InvokeTool(cluster.local().handle(), LIMIT)
                         .withLogTail()
                         .streamingTo(new PrintStream(out))
-                        .invoke(Fleet.TENANT, "writer", order(1_000_000, "fail"), LIMIT, true, 1);
+                        .invoke(TENANT, "writer", order(1_000_000, "fail"), LIMIT, true, 1);
 
         assertEquals(1_000_000, out.size());
         assertEquals(EndReason.FUNCTION_ERROR, answer.reason());
         assertTrue(new String(answer.result(), UTF_8).contains("as asked"));
-        assertTrue(answer.logTail().contains("as asked"), answer.logTail());
+        assertHas(answer.logTail(), "as asked");
     }
 
     @Test
@@ -249,9 +236,7 @@ class TransfersTest {
         final ResultStream stream =
                 client.stream(FUNCTION, order(STREAMED, "end"), OPTIONS.withSafeToRepeat(true));
         stream.skipNBytes(1_000_000);
-        try (Harness harness = new Harness(step -> {}, fleet.cluster)) {
-            harness.strike(Signal.KILL, fleet.cluster.worker(0));
-        }
+        cluster.strike(Signal.KILL, cluster.worker(0));
 
         assertThrows(IOException.class, () -> stream.transferTo(OutputStream.nullOutputStream()));
         final InvocationResult result = stream.result().join();

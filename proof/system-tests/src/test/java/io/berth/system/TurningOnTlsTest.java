@@ -1,25 +1,24 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.FunctionSettings;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.events.StoreMembers;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.system.lambda.LambdaCluster;
 import io.berth.system.lambda.NotingFunction;
+import io.berth.testing.Program;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,36 +35,30 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class TurningOnTlsTest {
     @TempDir private Path directory;
-    private LambdaCluster harness;
+    private TestCluster harness;
     private LocalCluster cluster;
     private UpgradeTraffic traffic;
     private int deployments;
 
     @BeforeEach
     void startWithoutTls() throws IOException {
-        Installed.program("python3");
-        harness =
-                new LambdaCluster(
-                        new LocalClusterContext()
-                                .failoverProfile("patient")
-                                .nodes(3)
-                                .eventMembers(3)
-                                .workers(2)
-                                .frontEnds(2));
+        Program.require("python3");
+        harness = TestCluster.of(threeNodes().eventMembers(3).workers(2).frontEnds(2));
         cluster = harness.cluster();
-        cluster.awaitEventStore(Harness.LIMIT);
+
         harness.createFunction(
                 FunctionSettings.defaults("default", "note")
                         .with(
                                 FunctionJar.asCode(
                                         cluster.directory().resolve("note.jar"),
                                         NotingFunction.class)));
-        berth(
-                "functions create page --code",
-                Files.writeString(
-                        directory.resolve("page.py"),
-                        "def handler(event, context): return event['rawPath']\n"));
-        berth("routes add web GET /{name} page");
+        harness.berth()
+                .ok(
+                        "functions create page --code",
+                        Files.writeString(
+                                directory.resolve("page.py"),
+                                "def handler(event, context): return event['rawPath']\n"));
+        harness.berth().ok("routes add web GET /{name} page");
     }
 
     @AfterEach
@@ -145,22 +138,15 @@ class TurningOnTlsTest {
     /** New code passes from the command through the nodes to a worker, and its log comes back. */
     private void assertDeploys() throws IOException {
         final String name = "new" + ++deployments;
-        berth(
-                "functions create " + name + " --code",
-                Files.writeString(
-                        directory.resolve(name + ".py"),
-                        "def handler(event, context): print('ran " + name + "')\n"));
-        berth("invoke " + name);
-        harness.await("the log of " + name, () -> berth("logs " + name).contains("ran " + name));
-    }
-
-    private String berth(final String words, final Object... more) {
-        final Said said =
-                Said.run(
-                        words,
-                        Stream.concat(Stream.of(more), Stream.of("--dir", cluster.directory()))
-                                .toArray());
-        assertEquals(0, said.code(), said::toString);
-        return said.out();
+        harness.berth()
+                .ok(
+                        "functions create " + name + " --code",
+                        Files.writeString(
+                                directory.resolve(name + ".py"),
+                                "def handler(event, context): print('ran " + name + "')\n"));
+        harness.berth().ok("invoke " + name);
+        harness.await(
+                "the log of " + name,
+                () -> harness.berth().ok("logs " + name).contains("ran " + name));
     }
 }

@@ -2,6 +2,7 @@ package io.berth.system;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -10,14 +11,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("concurrent")
 @Timeout(300)
 class TutorialTest {
     @TempDir private Path dir;
 
     @Test
     void shouldPrintWhatThePageShows() throws Exception {
-        Installed.program("node");
-        Installed.program("curl");
+        Program.requireAll("node", "curl");
         final Path packages = Guide.ROOT.resolve("node_modules");
         assumeTrue(Files.exists(packages.resolve("ms")), "npm ci has not been run");
         Files.createSymbolicLink(dir.resolve("examples"), Guide.ROOT.resolve("examples"));

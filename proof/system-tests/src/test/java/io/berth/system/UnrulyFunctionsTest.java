@@ -1,5 +1,6 @@
 package io.berth.system;
 
+import static io.berth.testing.Berth.BERTH;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +19,8 @@ import io.berth.isolation.IsolationSettings;
 import io.berth.isolation.Launchers;
 import io.berth.isolation.Protection;
 import io.berth.ops.local.LocalCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,8 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What a function does ends only itself, on a cell with one worker. A neighbour is called all the
- * while.
+ * What a function does ends only itself, on a cluster with one worker. A neighbour is called all
+ * the while.
  */
 @Tag("long")
 @Timeout(600)
@@ -48,6 +51,7 @@ class UnrulyFunctionsTest {
     private static final AtomicInteger FUNCTIONS = new AtomicInteger();
 
     @TempDir private static Path directory;
+    private static Berth berth;
     private static LocalCluster cluster;
     private static BerthClient client;
     private static String neighbour;
@@ -55,11 +59,12 @@ class UnrulyFunctionsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        Installed.program("python3");
+        Program.require("python3");
         for (final Protection protection : Launchers.examine(IsolationSettings.defaults())) {
             assumeTrue(protection.isComplete(), protection.found());
         }
-        berth("cluster start --nodes 1 --workers 1 --worker-memory 32768 --event-members 0");
+        berth = BERTH.with("--dir", directory);
+        berth.ok("cluster start --nodes 1 --workers 1 --worker-memory 32768 --event-members 0");
         cluster = LocalCluster.open(directory);
         client = BerthClient.connect(cluster.ingress());
         neighbour = create(128, 60);
@@ -71,7 +76,7 @@ class UnrulyFunctionsTest {
     static void stop() {
         try (BerthClient closing = client;
                 LocalCluster opened = cluster) {
-            Said.run("cluster stop --dir", directory);
+            BERTH.run("cluster stop --dir", directory);
         }
     }
 
@@ -89,7 +94,7 @@ class UnrulyFunctionsTest {
         assertFails(function, way, reason);
 
         processOf(function);
-        berth("functions delete " + function);
+        berth.ok("functions delete " + function);
         await(() -> children().isEmpty());
     }
 
@@ -107,20 +112,24 @@ class UnrulyFunctionsTest {
     }
 
     @Test
-    void shouldReachTheFrontEndButNoOtherPortOfTheCell() {
+    void shouldReachTheFrontEndButNoOtherPortOfTheCluster() {
         final String function = create(128, 60);
-        final IsolationSettings cell = IsolationSettings.of(ProcessProperties.load(workerFile()));
+        final IsolationSettings settings =
+                IsolationSettings.of(ProcessProperties.load(workerFile()));
 
         besideNeighbour(
                         function,
                         "call tcp "
-                                + cell.endpoints().byVariable().get("AWS_ENDPOINT_URL").getPort())
+                                + settings.endpoints()
+                                        .byVariable()
+                                        .get("AWS_ENDPOINT_URL")
+                                        .getPort())
                 .orThrow();
-        for (final int port : List.of(cell.nodes().get(0).getPort(), cell.workerPort())) {
+        for (final int port : List.of(settings.nodes().get(0).getPort(), settings.workerPort())) {
             assertFails(function, "call tcp " + port, "ConnectionRefusedError");
             assertFails(function, "call udp " + port, "ConnectionRefusedError");
         }
-        assertFails(function, "call tcp " + (cell.workerPort() + 1), "ConnectionRefusedError");
+        assertFails(function, "call tcp " + (settings.workerPort() + 1), "ConnectionRefusedError");
     }
 
     @Test
@@ -146,33 +155,26 @@ class UnrulyFunctionsTest {
                         .map(call -> new String(call.join().orThrow(), UTF_8))
                         .distinct()
                         .count());
-        berth("functions delete " + function);
+        berth.ok("functions delete " + function);
     }
 
     @Test
     void shouldLetDoctorCheckTheWorker() {
-        final Said said = Said.run("doctor --config", workerFile());
+        final String said = BERTH.ok("doctor --config", workerFile());
 
-        assertEquals(0, said.code(), said::toString);
         assertTrue(
-                said.out()
-                        .matches(
-                                "(?s).*\nok +isolation +(bubblewrap|runc).*\nok +runtime python +/.*\nworker: .*"),
-                said.out());
+                said.matches(
+                        "(?s).*\nok +isolation +(bubblewrap|runc).*\nok +runtime python +/.*\nworker: .*"),
+                said);
     }
 
     private static Path workerFile() {
         return cluster.worker(0).directory().resolve("worker.properties");
     }
 
-    private static void berth(final String words) {
-        final Said said = Said.run(words, "--dir", directory);
-        assertEquals(0, said.code(), said::toString);
-    }
-
     private static String create(final int memoryMb, final int seconds) {
         final String name = "f" + FUNCTIONS.incrementAndGet();
-        berth(
+        berth.ok(
                 "functions create %s --runtime python --code %s --handler unruly.handler --memory %s --timeout %ss"
                         .formatted(name, CODE, memoryMb, seconds));
         return name;

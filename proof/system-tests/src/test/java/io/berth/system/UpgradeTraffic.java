@@ -1,14 +1,13 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.proof.harness.Harness;
 import io.berth.system.lambda.NotingFunction;
-import java.io.IOException;
+import io.berth.testing.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,11 +26,6 @@ import java.util.stream.Collectors;
 final class UpgradeTraffic implements AutoCloseable {
     private static final long PAUSE_MS = 100;
 
-    private final HttpClient http =
-            HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .build();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
     private final List<String> urls;
     private final Path notes;
@@ -60,10 +54,13 @@ final class UpgradeTraffic implements AutoCloseable {
         repeat(
                 (url, number) -> {
                     final String response =
-                            SiteRequests.get(url, "web.default.localhost", "/page-" + number);
+                            Http.sendToHost(
+                                    URI.create(url).getPort(),
+                                    "web.default.localhost",
+                                    "GET /page-" + number,
+                                    "");
                     assertTrue(
-                            response.startsWith("HTTP/1.1 200")
-                                    && response.contains("/page-" + number),
+                            response.startsWith("200 ") && response.contains("/page-" + number),
                             response);
                 });
     }
@@ -89,19 +86,11 @@ final class UpgradeTraffic implements AutoCloseable {
         }
     }
 
-    private void note(final String url, final String type, final int number, final int status)
-            throws IOException, InterruptedException {
+    private void note(final String url, final String type, final int number, final int status) {
         final HttpResponse<String> response =
-                http.send(
-                        HttpRequest.newBuilder(
-                                        URI.create(url + "/2015-03-31/functions/note/invocations"))
-                                .timeout(Harness.LIMIT)
-                                .header("X-Amz-Invocation-Type", type)
-                                .POST(
-                                        HttpRequest.BodyPublishers.ofString(
-                                                "\"" + notes + '|' + type + number + "|20\""))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+                Http.invoke(url, "note", "\"" + notes + '|' + type + number + "|20\"")
+                        .header("X-Amz-Invocation-Type", type)
+                        .send();
         assertEquals(status, response.statusCode(), response::body);
         assertTrue(response.headers().firstValue("X-Amz-Function-Error").isEmpty(), response::body);
         acknowledged.add(type + number);
@@ -124,8 +113,7 @@ final class UpgradeTraffic implements AutoCloseable {
     void assertFlows(final String step) {
         final Map<AtomicInteger, Integer> before =
                 counts.stream().collect(Collectors.toMap(count -> count, AtomicInteger::get));
-        Fleet.await(
-                Harness.LIMIT,
+        eventually(
                 "requests after " + step,
                 () -> counts.stream().allMatch(count -> count.get() > before.get(count) + 2));
         assertEquals(List.of(), List.copyOf(failures), step);

@@ -1,5 +1,7 @@
 package io.berth.system;
 
+import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.oneNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,16 +9,11 @@ import io.berth.client.FunctionSettings;
 import io.berth.client.InvocationResult;
 import io.berth.client.protocol.EndReason;
 import io.berth.concurrent.Await;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands for versions on a real cell, beside a client that books. */
+/** The commands for versions on a real cluster, beside a client that books. */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 @Timeout(180)
 class VersionsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -37,13 +34,13 @@ class VersionsTest {
     /** With a qualifier it is longer than a name may be. */
     private static final String NAME = "f".repeat(64);
 
-    private Fleet fleet;
+    private TestCluster cluster;
 
     @Test
     void shouldShiftCallsBetweenVersionsAndBackOverARestart(@TempDir final Path directory)
             throws IOException {
-        try (Fleet started = Fleet.start(new LocalClusterContext().nodes(1).workers(1))) {
-            fleet = started;
+        try (TestCluster started = TestCluster.of(oneNode())) {
+            cluster = started;
             berth(0, "create @ --memory 64 --reserved 2", "is at revision 1");
             berth(1, "rollback @", "nothing to go back to");
             berth(0, "publish @ --alias live", "@:live goes to version 1");
@@ -57,12 +54,12 @@ class VersionsTest {
             berth(0, "alias @ live 1 2=10%", "1 (90%) and 2 (10%)");
             assertTrue(Await.until(LIMIT, () -> toSecond(20) > 0));
             assertEquals(100, toSecond(1_000), 5);
-            assertTrue(Await.until(LIMIT, () -> fleet.status().bookings().laterRuns() > 0));
+            assertTrue(Await.until(LIMIT, () -> cluster.status().bookings().laterRuns() > 0));
             berth(1, "delete @:2", "aliases elsewhere: live");
             berth(1, "set @:2 --memory 1", "only 'set --provisioned'");
             berth(0, "set @:2 --provisioned 1", "provisioned concurrency is 1");
             berth(1, "alias @ live --provisioned 2", "would exceed the concurrency limit");
-            fleet.restartNodes(Signal.TERM);
+            cluster.restartNodes(Signal.TERM);
             berth(0, "versions @", "1 (90%) and 2 (10%)");
             berth(0, "rollback @:live", "goes to version 1");
             assertTrue(Await.until(LIMIT, () -> toSecond(100) == 0));
@@ -72,24 +69,23 @@ class VersionsTest {
             berth(0, "delete @:live", "is deleted");
             assertTrue(Await.until(LIMIT, () -> call().reason() == EndReason.UNKNOWN_FUNCTION));
             refuseTheWayBackToAnOverwrittenJar(directory.resolve("f.jar"));
-            fleet.assertSound();
+            cluster.assertSound();
         }
     }
 
     private void refuseTheWayBackToAnOverwrittenJar(final Path jar) throws IOException {
-        try (AdminSession operator = fleet.operator()) {
-            for (final String content : List.of("first", "second")) {
-                final String code =
-                        CodeContent.add(
-                                jar + "#Handler", CodeContent.of(Files.writeString(jar, content)));
-                operator.createFunction(
-                        FunctionSettings.defaults(Fleet.TENANT, NAME)
-                                .with(
-                                        s -> {
-                                            s.kind = SandboxKind.HANDLER;
-                                            s.code = code;
-                                        }));
-            }
+        final AdminSession operator = cluster.newOperator();
+        for (final String content : List.of("first", "second")) {
+            final String code =
+                    CodeContent.add(
+                            jar + "#Handler", CodeContent.of(Files.writeString(jar, content)));
+            operator.createFunction(
+                    FunctionSettings.defaults(TENANT, NAME)
+                            .with(
+                                    s -> {
+                                        s.kind = SandboxKind.HANDLER;
+                                        s.code = code;
+                                    }));
         }
         berth(0, "publish @", "leave that file as it is");
         berth(1, "rollback @", "was overwritten");
@@ -98,7 +94,7 @@ class VersionsTest {
     }
 
     private InvocationResult call() {
-        return fleet.invoke(NAME + ":live", Duration.ZERO, LIMIT).join();
+        return cluster.invoke(NAME + ":live", Duration.ZERO, LIMIT).join();
     }
 
     /** Of so many calls, those that version 1 has not answered. */
@@ -111,13 +107,8 @@ class VersionsTest {
     }
 
     private void berth(final int exitCode, final String command, final String part) {
-        final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        final String line =
-                "functions %s --tenant %s --ingress %s"
-                        .formatted(
-                                command.replace("@", NAME), Fleet.TENANT, fleet.cluster.ingress());
-        assertEquals(exitCode, BerthCommand.execute(out, out, line.split(" ")), printed::toString);
-        assertTrue(printed.toString().contains(part.replace("@", NAME)), printed::toString);
+        cluster.berthByAddress()
+                .expect(exitCode, "functions " + command.replace("@", NAME), "--tenant", TENANT)
+                .has(part.replace("@", NAME));
     }
 }

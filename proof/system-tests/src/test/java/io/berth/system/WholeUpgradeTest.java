@@ -15,15 +15,14 @@ import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.system.lambda.LambdaCluster;
 import io.berth.system.lambda.NotingFunction;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,16 +40,16 @@ import org.junit.jupiter.api.io.TempDir;
 class WholeUpgradeTest {
     private final Released release = Released.newest();
     @TempDir private Path directory;
-    private LambdaCluster harness;
+    private TestCluster harness;
     private LocalCluster cluster;
     private StoreMembers store;
     private UpgradeTraffic traffic;
 
     @BeforeEach
     void startTheRelease() throws IOException {
-        Installed.program("python3");
+        Program.require("python3");
         harness =
-                new LambdaCluster(
+                TestCluster.of(
                         release.runAll(new LocalClusterContext())
                                 .nodes(3)
                                 .eventMembers(3)
@@ -223,12 +222,6 @@ class WholeUpgradeTest {
     }
 
     private String berth(final String words, final Object... more) {
-        final Said said =
-                Said.run(
-                        words,
-                        Stream.concat(Stream.of(more), Stream.of("--dir", cluster.directory()))
-                                .toArray());
-        assertEquals(0, said.code(), said::toString);
-        return said.out();
+        return harness.berth().ok(words, more);
     }
 }

@@ -1,13 +1,13 @@
 package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
+import static io.berth.system.TestCluster.threeNodes;
 
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.drill.ClientDrills;
 import io.berth.proof.drill.WorkerDrills;
 import io.berth.proof.harness.DrillSettings;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -17,27 +17,22 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Workers stall or die, and a client dies: the drills, on one cluster where they can share it. */
 @Tag("long")
-@Tag("waiting")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WorkerLossTest {
     private static final int RATE = 60;
 
-    private static Fleet fleet;
+    @AutoClose private static TestCluster cluster;
 
     @BeforeAll
     static void start() {
-        fleet = Fleet.start(new LocalClusterContext().nodes(3).workers(3).records(true));
-    }
-
-    @AfterAll
-    static void stop() {
-        fleet.close();
+        cluster = TestCluster.of(threeNodes().workers(3).records(true));
     }
 
     @Test
     @Order(1)
     void shouldLoseNothingWhenAWorkerStallsWithinItsGrace() {
-        assertPasses(WorkerDrills.stallWithinGrace(Duration.ofMillis(3_500)), RATE, fleet.cluster);
+        assertPasses(
+                WorkerDrills.stallWithinGrace(Duration.ofMillis(3_500)), RATE, cluster.local());
     }
 
     @Test
@@ -46,12 +41,15 @@ class WorkerLossTest {
         assertPasses(
                 WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)),
                 new DrillSettings("default", RATE, 1, 3, 3, 5, null, false, 1, true),
-                fleet.cluster);
+                cluster.local());
     }
 
     @Test
     @Order(3)
     void shouldFreeTheSlotsOfAKilledClientAfterItsGrace() {
-        assertPasses(ClientDrills.kill(Duration.ofSeconds(3), Duration.ofSeconds(3)), RATE, null);
+        assertPasses(
+                ClientDrills.kill(Duration.ofSeconds(3), Duration.ofSeconds(3)),
+                new DrillSettings("patient", RATE, 1, 3, 1, 5, null, false, 1, false),
+                null);
     }
 }

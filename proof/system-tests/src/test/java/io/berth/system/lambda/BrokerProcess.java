@@ -1,5 +1,6 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,6 +9,7 @@ import io.berth.concurrent.Await;
 import io.berth.ops.local.ProcessIdentity;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;
+import io.berth.testing.Program;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,7 +18,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
@@ -142,22 +143,11 @@ broker.heartbeat.interval.ms=500
         return HOST + ':' + port;
     }
 
-    void start() throws IOException {
-        final List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx400m",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                JARS + "/*:target/test-classes"));
-        command.addAll(main);
+    void start() {
+        // The later class path replaces the test's.
         process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))
-                        .start();
+                Program.java("-Xmx400m", "-cp", JARS + "/*:target/test-classes", main)
+                        .start(logFile());
     }
 
     void awaitListening() {
@@ -188,11 +178,7 @@ broker.heartbeat.interval.ms=500
     }
 
     private String log() {
-        try {
-            return Files.readString(logFile());
-        } catch (final IOException unreadable) {
-            return unreadable.toString();
-        }
+        return read(logFile());
     }
 
     @Override

@@ -1,19 +1,17 @@
 package io.berth.system.lambda;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.front.access.AccessKey;
 import io.berth.proof.front.AwsProgram;
-import java.io.IOException;
+import io.berth.testing.Program;
+import io.berth.testing.Zip;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.services.lambda.model.CreateFunctionRequest;
 
 /** Runs the test scripts that use AWS's clients, and packs the functions that they deploy. */
 final class ClientScripts {
@@ -24,15 +22,25 @@ final class ClientScripts {
     private ClientScripts() {}
 
     /** Writes {@code code.zip} and returns its content. */
-    static SdkBytes zipFunctions(final Path home) throws IOException {
-        try (ZipOutputStream zip =
-                new ZipOutputStream(Files.newOutputStream(home.resolve("code.zip")))) {
-            for (final String file : List.of("function.py", "stream.mjs")) {
-                zip.putNextEntry(new ZipEntry(file));
-                Files.copy(FILES.resolve(file), zip);
-            }
-        }
-        return SdkBytes.fromByteArray(Files.readAllBytes(home.resolve("code.zip")));
+    static SdkBytes zipFunctions(final Path home) {
+        final Zip zip = new Zip();
+        List.of("function.py", "stream.mjs").forEach(file -> zip.add(file, FILES.resolve(file)));
+        zip.writeTo(home.resolve("code.zip"));
+        return SdkBytes.fromByteArray(zip.bytes());
+    }
+
+    /**
+     * Describes a function of this code with a timeout of a minute. Its handler is FILE.handler.
+     */
+    static CreateFunctionRequest.Builder function(
+            final String name, final String runtime, final String file, final SdkBytes zip) {
+        return CreateFunctionRequest.builder()
+                .functionName(name)
+                .runtime(runtime)
+                .handler(file + ".handler")
+                .timeout(60)
+                .role("arn:aws:iam::000000000000:role/any")
+                .code(code -> code.zipFile(zip));
     }
 
     /** Returns the output of a script, which must succeed. */
@@ -42,25 +50,28 @@ final class ClientScripts {
             final AccessKey key,
             final String program,
             final String script,
-            final String... arguments)
-            throws Exception {
-        final List<String> command =
-                new ArrayList<>(List.of(program, FILES.resolve(script).toString()));
-        command.addAll(List.of(arguments));
-        final ProcessBuilder builder =
-                AwsProgram.of(command, home, url, key)
-                        .redirectOutput(home.resolve("out").toFile())
-                        .redirectError(home.resolve("err").toFile());
-        // More attempts would only wait longer for the same refusal.
-        builder.environment()
-                .putAll(Map.of("AWS_MAX_ATTEMPTS", "2", "PYTHONDONTWRITEBYTECODE", "1"));
-        final Process process = builder.start();
-        try {
-            assertEquals(0, process.waitFor(), Files.readString(home.resolve("err")));
-        } finally {
-            process.destroyForcibly();
-        }
-        return Files.readString(home.resolve("out"));
+            final String... arguments) {
+        final Map<String, String> loopback = AwsProgram.of(List.of(), home, url, key).environment();
+        return Program.of("", program, FILES.resolve(script), arguments)
+                .in(home)
+                .environment(Map::clear)
+                .environment(variables -> variables.putAll(loopback))
+                // More attempts would only wait longer for the same refusal.
+                .variable("AWS_MAX_ATTEMPTS", 2)
+                .variable("PYTHONDONTWRITEBYTECODE", 1)
+                .ok();
+    }
+
+    /** Describes a program that sees none of the user's variables and files. */
+    static Program isolated(final Path home, final Object... command) {
+        return Program.of("", command)
+                .environment(variables -> variables.keySet().retainAll(List.of("PATH")))
+                .variable("HOME", home);
+    }
+
+    /** Lists the files that contain a text. Grep skips holes in files, and files that vanish. */
+    static List<String> filesWith(final String text, final Path directory) {
+        return Program.of("grep -rlsF -e", text, directory).run().out().lines().toList();
     }
 
     static void assumeBoto3() {

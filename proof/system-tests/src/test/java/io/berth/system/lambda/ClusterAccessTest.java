@@ -1,5 +1,8 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.parse;
+import static io.berth.system.TestCluster.threeNodes;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,18 +17,16 @@ import io.berth.control.front.FrontEndPoll;
 import io.berth.control.front.FrontEndUpdate;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.RevokedKeys;
-import io.berth.json.Json;
 import io.berth.ops.local.LocalCluster;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;
-import io.berth.system.Said;
+import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Http;
+import io.berth.testing.Output;
 import io.berth.wire.Identity;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.Socket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,53 +40,53 @@ import software.amazon.awssdk.services.lambda.model.LambdaException;
 
 /** Access keys and custom hosts as the state of a real cluster. */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 class ClusterAccessTest {
+    private static final String SETTINGS = "/2016-08-19/account-settings";
     private static final AccessKey IMPORTED =
             new AccessKey("OLD", "default", "a-secret-from-a-file");
 
     @TempDir private Path dir;
-    private LambdaCluster cell;
-    private LocalCluster cluster;
+    private TestCluster cluster;
+    private LocalCluster local;
+    private Berth berth;
 
     @Test
     void shouldFollowChangesThroughAFailoverAnOutageAndARestore() throws IOException {
-        try (LambdaCluster started =
-                new LambdaCluster(new LocalClusterContext().nodes(3).workers(0).frontEnds(1))) {
-            cell = started;
-            cluster = cell.cluster();
-            assertTrue(
-                    ask("domains assign --wait 1m Shop.Example.com default")
-                            .err()
-                            .contains("set berth.front.access=cluster"));
+        try (TestCluster started = TestCluster.of(threeNodes().workers(0).frontEnds(1))) {
+            cluster = started;
+            local = cluster.local();
+            berth = cluster.berth();
+            assertHas(
+                    berth.expect(0, "domains assign --wait 1m Shop.Example.com default").err(),
+                    "set berth.front.access=cluster");
             final AccessKey key = create("default");
             assertEquals(200, status(key));
-            assertEquals(403, status(LambdaCluster.ANY_KEY));
+            assertEquals(403, status(TestCluster.ANY_KEY));
             assertEquals(403, status(create("default --invoke-only --expires 1h")));
-            final String link = ask("access-keys link").out().strip();
+            final String link = berth.ok("access-keys link").strip();
             assertTrue(
-                    get("localhost", "Authorization: Bearer " + link.split("#ticket=")[1] + "\r\n")
-                            .contains("does not allow this operation"));
-            assertEquals(2, run("domains assign shop.example.com other").code());
-            assertTrue(get("shop.example.com", "").startsWith("HTTP/1.1 404"));
+                    getWith(link.split("#ticket=")[1]).contains("does not allow this operation"));
+            berth.expect(2, "domains assign shop.example.com other");
+            assertTrue(getAtShop().startsWith("404 "));
             giveSecretsOnlyToTheirFrontEnds();
-            ask("cluster backup --to " + dir.resolve("backup"));
+            berth.ok("cluster backup --to " + dir.resolve("backup"));
             json("domains remove shop.example.com");
-            assertTrue(get("shop.example.com", "").startsWith("HTTP/1.1 403"));
+            assertTrue(getAtShop().startsWith("403 "));
             revokeAfterAFailover();
             final AccessKey later = create("default");
             serveWithoutALeader(key);
 
-            cell.frontEnd(0).stop(Harness.LIMIT);
-            cluster.frontEnds().start();
+            cluster.frontEnd(0).stop(Harness.LIMIT);
+            local.frontEnds().start();
             assertEquals(500, status(key));
-            ask("cluster restore --settle 0ms --from " + dir.resolve("backup"));
-            cell.await("the restored key", () -> status(key) == 200);
+            berth.ok("cluster restore --settle 0ms --from " + dir.resolve("backup"));
+            cluster.await("the restored key", () -> status(key) == 200);
             assertEquals(403, status(later));
-            assertTrue(get("shop.example.com", "").startsWith("HTTP/1.1 404"));
-            assertFalse(ask("access-keys list --json -").out().contains(key.secret()));
-            assertInNoFile(key.secret(), dir);
-            assertInNoFile(key.secret(), cluster.directory());
+            assertTrue(getAtShop().startsWith("404 "));
+            assertFalse(berth.ok("access-keys list --json -").contains(key.secret()));
+            assertEquals(List.of(), ClientScripts.filesWith(key.secret(), dir));
+            assertEquals(List.of(), ClientScripts.filesWith(key.secret(), local.directory()));
         }
     }
 
@@ -94,8 +95,8 @@ class ClusterAccessTest {
         assertEquals(403, status(ofShop));
         final Identity owner = Identity.generate();
         final Identity frontEnd = Identity.generate();
-        ask("keys add shop --role owner --tenants shop " + owner.publicKey());
-        ask("keys add front-end-b --role owner --tenants shop " + frontEnd.publicKey());
+        berth.ok("keys add shop --role owner --tenants shop " + owner.publicKey());
+        berth.ok("keys add front-end-b --role owner --tenants shop " + frontEnd.publicKey());
 
         assertEquals(
                 ControlException.REFUSED,
@@ -107,7 +108,7 @@ class ClusterAccessTest {
                 assertThrows(IOException.class, () -> poll(frontEnd, Long.MAX_VALUE))
                         .getMessage()
                         .contains("does not have the state"));
-        ask("keys withdraw front-end-b");
+        berth.ok("keys withdraw front-end-b");
     }
 
     private FrontEndUpdate poll(final Identity key, final long position) throws IOException {
@@ -124,7 +125,7 @@ class ClusterAccessTest {
                         0,
                         new SelfRestart.Outlook(1, ""));
         return ControlJson.read(
-                new AnyNode(cluster.ingress(), () -> key)
+                new AnyNode(local.ingress(), () -> key)
                         .ask(
                                 FrontEndPoll.PATH,
                                 ControlJson.write(poll),
@@ -135,53 +136,45 @@ class ClusterAccessTest {
     private void revokeAfterAFailover() throws IOException {
         final Path file =
                 Files.writeString(dir.resolve("access.keys"), "OLD = default/" + IMPORTED.secret());
-        ask("access-keys import --wait 1m " + file);
-        assertTrue(ask("access-keys import " + file).out().contains("imported 0 of 1"));
+        berth.ok("access-keys import --wait 1m " + file);
+        assertHas(berth.ok("access-keys import " + file), "imported 0 of 1");
         assertEquals(200, status(IMPORTED));
-        ask(
+        berth.ok(
                 "keys add front-end-down --role owner --tenants default "
                         + Identity.generate().publicKey());
-        final int leader = cluster.awaitLeader(Harness.LIMIT);
-        cluster.node(leader).signal(Signal.KILL);
-        cluster.awaitLeader(Harness.LIMIT, node -> node != leader);
+        final int leader = local.awaitLeader(Harness.LIMIT);
+        local.node(leader).signal(Signal.KILL);
+        local.awaitLeader(Harness.LIMIT, node -> node != leader);
 
-        final Said revoked = ask("access-keys revoke OLD --wait 500ms");
+        final Output revoked = berth.expect(0, "access-keys revoke OLD --wait 500ms");
 
         assertTrue(
                 revoked.err().contains("not confirmed by front-end-down: it is down"),
                 revoked::toString);
-        ask("keys withdraw front-end-down");
+        berth.ok("keys withdraw front-end-down");
         assertEquals("{}", json("access-keys list").get("unconfirmed").toString());
-        assertTrue(ask("access-keys import " + file).err().contains("stays revoked"));
+        assertHas(berth.expect(0, "access-keys import " + file).err(), "stays revoked");
         assertEquals(403, status(IMPORTED));
-        assertEquals(1, run("access-keys revoke OLD").code());
-        assertTrue(ask("audit").out().contains("revoke-access-key:OLD"));
+        berth.expect(1, "access-keys revoke OLD");
+        assertHas(berth.ok("audit"), "revoke-access-key:OLD");
     }
 
     private void serveWithoutALeader(final AccessKey key) throws IOException {
-        cluster.nodes().forEach(node -> node.stop(Duration.ZERO));
-        final String ticket =
-                "Authorization: Bearer " + key.ticket(Instant.now().plusSeconds(600)) + "\r\n";
-        assertTrue(get("localhost", ticket).contains("does not allow this operation"));
+        local.nodes().forEach(node -> node.stop(Duration.ZERO));
+        final String ticket = key.ticket(Instant.now().plusSeconds(600));
+        assertTrue(getWith(ticket).contains("does not allow this operation"));
         final Path revoked =
                 Files.writeString(
-                        cell.frontEnd(0).directory().resolve(RevokedKeys.FILE_NAME), key.id());
-        cell.await(
+                        cluster.frontEnd(0).directory().resolve(RevokedKeys.FILE_NAME), key.id());
+        cluster.await(
                 "the local revocation",
-                () -> get("localhost", ticket).contains("UnrecognizedClientException"));
+                () -> getWith(ticket).contains("UnrecognizedClientException"));
         Files.delete(revoked);
-    }
-
-    private static void assertInNoFile(final String secret, final Path directory)
-            throws IOException {
-        final Process grep =
-                new ProcessBuilder("grep", "-rlsF", secret, directory.toString()).start();
-        assertEquals("", new String(grep.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
 
     private AccessKey create(final String arguments) {
         final JsonNode key = json("access-keys create " + arguments);
-        assertEquals(cell.url(0), key.get("endpoint").asText());
+        assertEquals(cluster.url(0), key.get("endpoint").asText());
         assertEquals("{}", key.get("unconfirmed").toString());
         return new AccessKey(
                 key.get("id").asText(), key.get("tenant").asText(), key.get("secret").asText());
@@ -189,7 +182,7 @@ class ClusterAccessTest {
 
     private int status(final AccessKey key) {
         try (LambdaClient sdk =
-                LambdaCluster.pointed(LambdaClient.builder(), cell.url(0), key).build()) {
+                TestCluster.pointed(LambdaClient.builder(), cluster.url(0), key).build()) {
             return sdk.getAccountSettings().sdkHttpResponse().statusCode();
         } catch (final LambdaException ex) {
             return ex.statusCode();
@@ -197,35 +190,19 @@ class ClusterAccessTest {
     }
 
     /** Sends a request for an operation that a console link does not allow. */
-    private String get(final String host, final String headers) {
-        try (Socket socket = new Socket("127.0.0.1", URI.create(cell.url(0)).getPort())) {
-            socket.setSoTimeout((int) Harness.LIMIT.toMillis());
-            socket.getOutputStream()
-                    .write(
-                            ("GET /2016-08-19/account-settings HTTP/1.0\r\nHost: "
-                                            + host
-                                            + "\r\n"
-                                            + headers
-                                            + "\r\n")
-                                    .getBytes(StandardCharsets.UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+    private String getWith(final String ticket) {
+        final HttpResponse<String> response =
+                Http.get(cluster.url(0) + SETTINGS)
+                        .header("Authorization", "Bearer " + ticket)
+                        .send();
+        return response.headers() + " " + response.body();
+    }
+
+    private String getAtShop() {
+        return Http.sendToHost(cluster.port(0), "shop.example.com", "GET " + SETTINGS, "");
     }
 
     private JsonNode json(final String words) {
-        return Json.objectOf(
-                ask(words + " --wait 1m --json -").out().getBytes(StandardCharsets.UTF_8));
-    }
-
-    private Said run(final String words) {
-        return Said.run(words + " --dir", cluster.directory());
-    }
-
-    private Said ask(final String words) {
-        final Said said = run(words);
-        assertEquals(0, said.code(), said::toString);
-        return said;
+        return parse(berth.ok(words + " --wait 1m --json -"));
     }
 }

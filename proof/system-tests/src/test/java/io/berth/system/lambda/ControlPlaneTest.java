@@ -1,5 +1,8 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertHasRow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -23,17 +26,16 @@ import io.berth.code.SandboxOptions;
 import io.berth.concurrent.Await;
 import io.berth.json.Json;
 import io.berth.ops.local.LocalClusterContext;
-import io.berth.system.Said;
-import io.berth.testing.HostPrograms;
+import io.berth.system.TestCluster;
+import io.berth.testing.Http;
 import io.berth.testing.LoopbackRegistry;
+import io.berth.testing.Program;
 import io.berth.testing.ReferenceData;
 import io.berth.testing.TestImages;
 import io.berth.wire.Route;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +63,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lambda's control plane and function URLs on a real cell, through two front ends in turn. */
+/** Lambda's control plane and function URLs on a real cluster, through two front ends in turn. */
 @Tag("long")
 @Timeout(180)
 @Tag("concurrent")
@@ -77,10 +79,9 @@ class ControlPlaneTest {
                             JsonReadFeature.ALLOW_SINGLE_QUOTES,
                             JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
                     .build();
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private static final AtomicInteger TURN = new AtomicInteger();
-    private static LambdaCluster cell;
+    private static TestCluster cluster;
 
     /** Null if its programs are missing. */
     private static LoopbackRegistry registry;
@@ -90,25 +91,24 @@ class ControlPlaneTest {
 
     @BeforeAll
     static void start(@TempDir final Path directory) throws IOException {
-        final LocalClusterContext context =
-                new LocalClusterContext().nodes(1).workers(1).frontEnds(2);
+        final LocalClusterContext context = oneNode().frontEnds(2);
         if (LoopbackRegistry.isInstalled() && TestImages.isInstalled()) {
             registry = LoopbackRegistry.start(directory);
-            LambdaCluster.allow(context, registry);
-            HostPrograms.run(directory, "umoci init --layout image");
-            HostPrograms.run(directory, "umoci new --image image");
-            HostPrograms.run(directory, "umoci config --image image --architecture amd64");
+            ImageFunctionsTest.allow(context, registry);
+            Program.of("umoci init --layout image").in(directory).ok();
+            Program.of("umoci new --image image").in(directory).ok();
+            Program.of("umoci config --image image --architecture amd64").in(directory).ok();
             for (final String name : List.of("first", "second")) {
                 TestImages.addLayer(directory.resolve("image"), "", Map.of(name, ""));
                 registry.push(directory.resolve("image"), name + ":latest");
             }
         }
-        cell = new LambdaCluster(context);
+        cluster = TestCluster.of(context);
     }
 
     @AfterAll
     static void stop() {
-        CloseHelper.closeAll(cell, registry);
+        CloseHelper.closeAll(cluster, registry);
     }
 
     static Stream<Arguments> scenarios() throws IOException {
@@ -157,7 +157,7 @@ class ControlPlaneTest {
                 recorded.compare(words[0], answer);
             }
             if (hasImages) {
-                cell.await(
+                cluster.await(
                         "the import to end",
                         () ->
                                 !ask("GET <it>/configuration")
@@ -205,12 +205,16 @@ class ControlPlaneTest {
                 ask(
                         "POST <functions> {<new>,Runtime:'python3.99',EphemeralStorage:{Size:1024},VpcConfig:{SubnetIds:['subnet-1']}}");
         final String reason = created.path("StateReason").asText();
-        assertTrue(reason.contains("Warning: VpcConfig has no effect"), reason);
-        assertTrue(reason.contains("Warning: no worker reports python3.99"), reason);
+        assertHas(
+                reason,
+                "Warning: VpcConfig has no effect",
+                "Warning: no worker reports python3.99");
 
         final String changed = berth("update", "--log-format=json", "--log-level=warn");
-        assertTrue(changed.contains("changed: log format, log level, system log level"), changed);
-        assertTrue(changed.contains("warning: no worker reports python3.99"), changed);
+        assertHas(
+                changed,
+                "changed: log format, log level, system log level",
+                "warning: no worker reports python3.99");
         final JsonNode shown = ask("PUT <it>/configuration {EphemeralStorage:{Size:2048}}");
         assertEquals(
                 List.of("python3.99", "subnet-1", "WARN"),
@@ -220,14 +224,11 @@ class ControlPlaneTest {
                                 "/LoggingConfig/ApplicationLogLevel")
                         .map(field -> shown.at(field).asText())
                         .toList());
-        final String described = berth("describe").replaceAll(" +", " ");
-        for (final String row :
-                List.of(
-                        "runtime version python3.99",
-                        "ephemeral storage 2048 MB",
-                        "log level WARN")) {
-            assertTrue(described.contains(row), described);
-        }
+        assertHasRow(
+                berth("describe"),
+                "runtime version python3.99",
+                "ephemeral storage 2048 MB",
+                "log level WARN");
         assertEquals(
                 "[]",
                 ask("PUT <it>/configuration {VpcConfig:{SubnetIds:[]}}")
@@ -241,8 +242,8 @@ class ControlPlaneTest {
         final String first = ask(publish).path("LayerVersionArn").asText();
         final String second = ask(publish).path("LayerVersionArn").asText();
         ask("POST <functions> {<new>,Layers:['" + first + "']}");
-        assertTrue(berth("describe").replaceAll(" +", " ").contains("layers " + function + ":1"));
-        assertTrue(berth("update", "--layer", function + ":2").contains("changed: layers"));
+        assertHasRow(berth("describe"), "layers " + function + ":1");
+        assertHas(berth("update", "--layer", function + ":2"), "changed: layers");
         assertEquals(
                 List.of(second),
                 ask("PUT <it>/code {ZipFile:'<other>'}").path("Layers").findValuesAsText("Arn"));
@@ -253,8 +254,8 @@ class ControlPlaneTest {
     @Test
     void shouldKeepAFunctionLegacyUntilItsCodeIsDeployedAgain() throws IOException {
         ask("POST <functions> {<new>,EphemeralStorage:{Size:1024}}");
-        final CodeClient nodes = new CodeClient(cell.cluster().ingress(), () -> null);
-        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+        final CodeClient nodes = new CodeClient(cluster.ingress(), () -> null);
+        try (AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT)) {
             final Supplier<FunctionSettings> settings =
                     () -> admin.describeFunction("default", function).settings();
             final Supplier<Manifest> manifest =
@@ -280,7 +281,7 @@ class ControlPlaneTest {
                     changed.path("LastUpdateStatusReason")
                             .asText()
                             .contains("release 0.2 have no effect"));
-            assertTrue(berth("update", "--env=B=b").contains("release 0.2 have no effect"));
+            assertHas(berth("update", "--env=B=b"), "release 0.2 have no effect");
             assertEquals(SandboxOptions.LEGACY, manifest.get().options());
 
             ask("PUT <it>/code {ZipFile:'<other>'}");
@@ -290,13 +291,9 @@ class ControlPlaneTest {
 
     /** Runs a subcommand of {@code berth functions} on the function, and returns all its output. */
     private String berth(final String subcommand, final String... options) {
-        final Said said =
-                Said.run(
-                        "functions %s %s --ingress=%s"
-                                .formatted(subcommand, function, cell.cluster().ingress()),
-                        (Object[]) options);
-        assertEquals(0, said.code(), said.err());
-        return said.out() + said.err();
+        return cluster.berthByAddress()
+                .expect(0, "functions " + subcommand, function, options)
+                .text();
     }
 
     private Map<Integer, Long> atOnce(final String request) {
@@ -310,7 +307,7 @@ class ControlPlaneTest {
 
     @Test
     void shouldListWhatBerthHasMadePageByPage() {
-        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+        try (AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT)) {
             admin.createFunction(FunctionSettings.defaults("other", "foreign"));
             for (int i = 1; i <= 11; i++) {
                 final int memoryMb = i;
@@ -343,7 +340,7 @@ class ControlPlaneTest {
         ask("POST <it>/aliases {Name:'live',FunctionVersion:'1',Description:'old'}");
         final String url =
                 ask("POST <url>?Qualifier=live {AuthType:'NONE'}").path("FunctionUrl").asText();
-        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+        try (AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT)) {
             final Supplier<FunctionVersions> read =
                     () -> admin.versions().read("default", function);
             assertTrue(admin.versions().setAlias(read.get(), "live", Route.to(0)).isDone());
@@ -361,7 +358,7 @@ class ControlPlaneTest {
     void shouldListAndDeleteAFunctionWhoseFilesNoNodeHas() {
         final String lost = "0".repeat(64);
         ask("POST <functions> {<new>}");
-        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+        try (AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT)) {
             admin.versions()
                     .deploy(
                             admin.versions().read("default", function).withDocument(lost),
@@ -413,17 +410,9 @@ class ControlPlaneTest {
                         dir.resolve("layer.zip"), Base64.getDecoder().decode(RequestMarks.ECHO));
 
         assertEquals(1, layers(0, "publish", function, "--code", zip).path("version").asInt());
-        final URI location =
-                URI.create(
-                        ask("GET /2018-10-31/layers/<f>/versions/1")
-                                .at("/Content/Location")
-                                .asText());
-        assertArrayEquals(
-                Files.readAllBytes(zip),
-                HTTP.send(
-                                HttpRequest.newBuilder(location).build(),
-                                HttpResponse.BodyHandlers.ofByteArray())
-                        .body());
+        final String location =
+                ask("GET /2018-10-31/layers/<f>/versions/1").at("/Content/Location").asText();
+        assertArrayEquals(Files.readAllBytes(zip), Http.get(location).download());
 
         ask("POST /2018-10-31/layers/<f>/versions {Content:{ZipFile:'<other>'},Description:'new'}");
         assertEquals("new", layers(0, "describe", function).path("description").asText());
@@ -437,27 +426,19 @@ class ControlPlaneTest {
 
     private static JsonNode layers(
             final int exitCode, final String subcommand, final Object... words) {
-        final Said said =
-                Said.run(
-                        "layers %s --json=- --ingress=%s"
-                                .formatted(subcommand, cell.cluster().ingress()),
-                        words);
-        assertEquals(exitCode, said.code(), said.err());
-        return parse(said.out());
+        return parse(
+                cluster.berthByAddress()
+                        .expect(exitCode, "layers " + subcommand + " --json=-", words)
+                        .out());
     }
 
     @Test
     void shouldGiveBackTheZip() throws Exception {
         ask("POST <functions> {<new>}");
-        final URI location = URI.create(ask("GET <it>").at("/Code/Location").asText());
+        final String location = ask("GET <it>").at("/Code/Location").asText();
         assertEquals(
                 RequestMarks.ECHO,
-                Base64.getEncoder()
-                        .encodeToString(
-                                HTTP.send(
-                                                HttpRequest.newBuilder(location).build(),
-                                                HttpResponse.BodyHandlers.ofByteArray())
-                                        .body()));
+                Base64.getEncoder().encodeToString(Http.get(location).download()));
     }
 
     @Test
@@ -521,15 +502,9 @@ class ControlPlaneTest {
                                 revision,
                                 registry == null ? "" : registry.host())
                         .split(" ", 3);
-        return HTTP.sendAsync(
-                HttpRequest.newBuilder(URI.create(cell.url(TURN.incrementAndGet() % 2) + words[1]))
-                        .timeout(LIMIT)
-                        .method(
-                                words[0],
-                                HttpRequest.BodyPublishers.ofString(
-                                        words.length < 3 ? "" : parse(words[2]).toString()))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+        final String body = words.length < 3 ? "" : parse(words[2]).toString();
+        return Http.request(words[0], cluster.url(TURN.incrementAndGet() % 2) + words[1], body)
+                .sendAsync();
     }
 
     private static JsonNode parse(final String json) {
@@ -540,7 +515,7 @@ class ControlPlaneTest {
     void shouldListAndCountWithoutReadingEveryFunctionThroughTheLog() {
         ask("POST <functions> {<new>,Description:'listed',Publish:true}");
         final JsonNode usage = ask("GET /2016-08-19/account-settings").path("AccountUsage");
-        try (AdminClient admin = AdminClient.connect(cell.cluster().ingress(), LIMIT)) {
+        try (AdminClient admin = AdminClient.connect(cluster.ingress(), LIMIT)) {
             for (int i = 0; i < 400; i++) {
                 admin.createFunction(FunctionSettings.defaults("crowd", "f" + i));
             }
@@ -589,7 +564,7 @@ class ControlPlaneTest {
                                     + "'}}}")
                             .join();
             assertEquals(400, refused.statusCode());
-            assertTrue(refused.body().contains("environment"), refused.body());
+            assertHas(refused.body(), "environment");
         }
         assertEquals(
                 4_000,

@@ -1,5 +1,9 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.read;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,16 +21,13 @@ import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.json.Json;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.Harness;
-import io.berth.system.Installed;
+import io.berth.system.TestCluster;
+import io.berth.testing.Http;
+import io.berth.testing.Program;
 import io.berth.testing.ReferenceData;
 import io.berth.wire.TraceHeader;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -34,8 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -60,7 +60,7 @@ class EventClientsTest {
     private static final String ARN = "arn:aws:lambda:us-east-1:000000000000:function:";
 
     @TempDir static Path home;
-    private static LambdaCluster cell;
+    @AutoClose private static TestCluster cluster;
     private static AccessKey key;
     private static String ticket;
     private static LambdaClient sdk;
@@ -69,41 +69,26 @@ class EventClientsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        Installed.program("python3");
+        Program.require("python3");
         final AccessKeys keys = AccessKeys.loadOrMake(home.resolve("access.keys"));
         key = keys.add(TENANT);
         ticket = "Bearer " + key.ticket(Instant.now().plusSeconds(3_600));
-        cell =
-                new LambdaCluster(
-                        new LocalClusterContext()
-                                .nodes(1)
-                                .workers(1)
+        cluster =
+                TestCluster.of(
+                        oneNode()
                                 .frontEnds(1)
                                 .eventMembers(1)
                                 .frontEndProperty(
                                         FrontEndSettings.ACCESS_KEYS, keys.file().toString()));
-        cell.cluster().awaitEventStore(Harness.LIMIT);
-        store = new EventClient(cell.cluster().handle());
-        sdk = cell.own(LambdaCluster.pointed(LambdaClient.builder(), cell.url(0), key).build());
+        store = cluster.store();
+        sdk = cluster.sdk(cluster.url(0), key);
         code = ClientScripts.zipFunctions(home);
         create("source");
     }
 
-    @AfterAll
-    static void end() {
-        CloseHelper.close(cell);
-    }
-
     private static void create(final String name) {
         sdk.createFunction(
-                function ->
-                        function.functionName(name)
-                                .runtime("python3.11")
-                                .handler("function.handler")
-                                .timeout(60)
-                                .publish(true)
-                                .role("arn:aws:iam::000000000000:role/any")
-                                .code(from -> from.zipFile(code)));
+                ClientScripts.function(name, "python3.11", "function", code).publish(true).build());
     }
 
     /** Creates a function whose events stay in the store, where a test can read them. */
@@ -130,7 +115,7 @@ class EventClientsTest {
             final String name, final EventState state, final int count) {
         final Supplier<List<EventInfo>> events =
                 () -> store.list(TENANT, name, state, "", Page.MAX_ITEMS).items();
-        cell.await(count + " " + state + " of " + name, () -> events.get().size() >= count);
+        cluster.await(count + " " + state + " of " + name, () -> events.get().size() >= count);
         assertEquals(count, events.get().size());
         return events.get();
     }
@@ -141,9 +126,9 @@ class EventClientsTest {
                 .toList();
     }
 
-    private static String run(final String program, final String script, final String... arguments)
-            throws Exception {
-        return ClientScripts.run(home, cell.url(0), key, program, script, arguments);
+    private static String run(
+            final String program, final String script, final String... arguments) {
+        return ClientScripts.run(home, cluster.url(0), key, program, script, arguments);
     }
 
     @Test
@@ -172,16 +157,14 @@ class EventClientsTest {
         final JsonNode failure = Json.MAPPER.readTree(awaitPayloads("failures", 1).get(0));
         assertEquals(bad, failure.at("/requestContext/requestId").asText());
 
-        final HttpRequest look =
-                HttpRequest.newBuilder(URI.create(cell.url(0) + "/page/events?function=source"))
-                        .header("Authorization", ticket)
-                        .build();
         final String page =
-                HttpClient.newHttpClient().send(look, HttpResponse.BodyHandlers.ofString()).body();
+                Http.get(cluster.url(0) + "/page/events?function=source")
+                        .header("Authorization", ticket)
+                        .expect(200);
         final JsonNode shown = Json.MAPPER.readTree(page).at("/failed/0");
         assertEquals(bad, shown.path("id").asText(), page);
         assertTrue(shown.path("error").asText().contains("boom"), page);
-        assertTrue(page.contains("\"failures\",\"isPaused\":true,\"waiting\":1,"), page);
+        assertHas(page, "\"failures\",\"isPaused\":true,\"waiting\":1,");
     }
 
     @Test
@@ -190,7 +173,7 @@ class EventClientsTest {
         forbidRetries("loop");
         send("loop", "resend", ticket);
         final String error = await("loop", EventState.FAILED, 1).get(0).error();
-        assertTrue(error.contains("HTTP Error 400"), error);
+        assertHas(error, "HTTP Error 400");
         await("loop", EventState.DONE, TraceHeader.MAX_RUNS - 1);
     }
 
@@ -264,7 +247,7 @@ class EventClientsTest {
     }
 
     private static void awaitConfigs(final String... qualifiers) {
-        cell.await(
+        cluster.await(
                 "configurations for " + List.of(qualifiers),
                 () ->
                         store.configs(TENANT, "gone").stream()
@@ -277,9 +260,13 @@ class EventClientsTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void shouldDeleteAFunctionWithoutWaitingForAStoreThatIsDown() {
-        cell.cluster().eventMembers().get(0).stop(Harness.LIMIT);
-        final long beganNs = System.nanoTime();
+        cluster.local().eventMembers().get(0).stop(Harness.LIMIT);
         sdk.deleteFunction(function -> function.functionName("source"));
-        assertTrue(Harness.msSince(beganNs) < 10_000, "it waited for the store's timeout");
+
+        // The front end warns when it gives up on the store, which must be after its response.
+        final Path log = cluster.frontEnd(0).logFile();
+        final String warning = "default/source: if it had an event configuration";
+        assertLacks(read(log), warning);
+        cluster.await("the warning", () -> read(log).contains(warning));
     }
 }

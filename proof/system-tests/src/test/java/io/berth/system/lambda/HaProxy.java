@@ -1,9 +1,8 @@
 package io.berth.system.lambda;
 
-import io.berth.system.Installed;
+import io.berth.testing.Program;
+import io.berth.transport.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -32,9 +31,7 @@ final class HaProxy implements AutoCloseable {
     private final int port;
 
     HaProxy(final Path directory, final String... urls) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        port = new FreePorts().next();
         final StringBuilder settings = new StringBuilder(SETTINGS.formatted(port));
         for (int i = 0; i < urls.length; i++) {
             settings.append(
@@ -43,15 +40,13 @@ final class HaProxy implements AutoCloseable {
         }
         final Path file = Files.writeString(directory.resolve("haproxy.cfg"), settings);
         process =
-                new ProcessBuilder(program(), "-db", "-f", file.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve("haproxy.log").toFile())
-                        .start();
+                Program.of("", program(), "-db", "-f", file)
+                        .start(directory.resolve("haproxy.log"));
     }
 
     /** Skips the test where there is none. */
     static String program() {
-        return Installed.program("haproxy");
+        return Program.require("haproxy");
     }
 
     String url() {

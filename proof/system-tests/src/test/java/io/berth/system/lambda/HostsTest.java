@@ -1,5 +1,6 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,21 +10,16 @@ import io.berth.code.CodeClient;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
-import io.berth.ops.BerthCommand;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.local.LocalClusterContext;
-import io.berth.system.Installed;
+import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Program;
 import io.berth.wire.Identity;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,21 +34,20 @@ class HostsTest {
     private static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();
 
     @TempDir static Path home;
-    private static LambdaCluster cell;
+    @AutoClose private static TestCluster cluster;
+    private static Berth berth;
     private static AccessKey shopKey;
     private static AccessKey otherKey;
 
     @BeforeAll
     static void start() throws IOException {
-        Installed.program("node");
+        Program.require("node");
         final AccessKeys keys = AccessKeys.loadOrMake(home.resolve("access.keys"));
         shopKey = keys.add("shop");
         otherKey = keys.add("default");
-        cell =
-                new LambdaCluster(
-                        new LocalClusterContext()
-                                .nodes(1)
-                                .workers(1)
+        cluster =
+                TestCluster.of(
+                        oneNode()
                                 .frontEnds(2)
                                 .frontEndProperty(
                                         FrontEndSettings.ACCESS_KEYS, keys.file().toString())
@@ -63,44 +58,40 @@ class HostsTest {
                                                         home.resolve("hosts"),
                                                         "www.shop.test = shop\n")
                                                 .toString()));
-        berth(
+        berth = cluster.berthByAddress();
+        berth.ok(
                 "keys add front-end "
-                        + Identity.load(cell.cluster().directory().resolve("keys/front-end.key"))
+                        + Identity.load(cluster.directory().resolve("keys/front-end.key"))
                                 .publicKey()
                         + " --role owner --tenants default,shop,late");
         for (final String tenant : List.of("shop", "default")) {
-            berth(
+            berth.ok(
                     "functions create Login_App --runtime node --handler index.handler --tenant "
                             + tenant
                             + " --code "
                             + RESOURCES.resolve("hosts"));
-            berth("routes add web ANY $default Login_App --tenant " + tenant);
+            berth.ok("routes add web ANY $default Login_App --tenant " + tenant);
         }
-        berth("functions publish Login_App --tenant shop --alias live");
-        berth("functions url Login_App:live --tenant shop --auth none");
-    }
-
-    @AfterAll
-    static void end() {
-        CloseHelper.close(cell);
+        berth.ok("functions publish Login_App --tenant shop --alias live");
+        berth.ok("functions url Login_App:live --tenant shop --auth none");
     }
 
     @Test
-    void shouldKeepALoginInABrowserAndHideItFromAnotherTenant()
-            throws IOException, InterruptedException {
-        run(
-                Installed.program("node"),
-                RESOURCES.resolve("page/login.mjs").toString(),
-                Installed.program("chromium"),
-                Integer.toString(URI.create(cell.url(0)).getPort()));
+    void shouldKeepALoginInABrowserAndHideItFromAnotherTenant() {
+        ClientScripts.isolated(
+                        home,
+                        "node",
+                        RESOURCES.resolve("page/login.mjs"),
+                        Program.require("chromium"),
+                        cluster.port(0))
+                .ok();
     }
 
     @Test
-    void shouldServeACustomHostOnEveryFrontEndOnlyForItsAssignee()
-            throws IOException, InterruptedException {
-        berth("routes hosts web --tenant default --add www.shop.test");
+    void shouldServeACustomHostOnEveryFrontEndOnlyForItsAssignee() {
+        berth.ok("routes hosts web --tenant default --add www.shop.test");
         assertEquals("404", status(0, "www.shop.test", "/cookies"));
-        berth("routes hosts web --tenant shop --add www.shop.test");
+        berth.ok("routes hosts web --tenant shop --add www.shop.test");
         assertEquals(
                 List.of("200", "200"),
                 List.of(
@@ -109,14 +100,12 @@ class HostsTest {
     }
 
     @Test
-    void shouldNotFindTheHostOfATenantThatItDoesNotServe()
-            throws IOException, InterruptedException {
+    void shouldNotFindTheHostOfATenantThatItDoesNotServe() {
         assertEquals("404", status(0, "web.none.apps.test", "/"));
     }
 
     @Test
-    void shouldServeTheApiAtALocalHostUntilItsTenantIsCreated()
-            throws IOException, InterruptedException {
+    void shouldServeTheApiAtALocalHostUntilItsTenantIsCreated() {
         final String host = "web.late.localhost";
         final String path = "/2015-03-31/functions";
         final String[] signed = {
@@ -129,48 +118,45 @@ class HostsTest {
                 List.of("200", "403"),
                 List.of(status(0, host, path, signed), status(0, host, path)));
 
-        berth(
+        berth.ok(
                 "functions create app --runtime node --handler index.handler --tenant late --code "
                         + RESOURCES.resolve("hosts"));
-        berth("routes add web GET /cookies app --tenant late");
+        berth.ok("routes add web GET /cookies app --tenant late");
         assertEquals(
                 List.of("404", "200"),
                 List.of(status(0, host, path, signed), status(0, host, "/cookies")));
     }
 
     @Test
-    void shouldKeepAPublicUrlOfRelease2OffItsHostUntilItsOwnerAsks()
-            throws IOException, InterruptedException {
-        berth(
+    void shouldKeepAPublicUrlOfRelease2OffItsHostUntilItsOwnerAsks() throws IOException {
+        berth.ok(
                 "functions create old --runtime node --handler index.handler --code "
                         + RESOURCES.resolve("hosts"));
         final String id = "0".repeat(32);
         final String notes =
                 "{\"$LATEST\":{\"Url\":{\"AuthType\":\"NONE\",\"Id\":\"" + id + "\"}}}";
         final String digest =
-                new CodeClient(cell.cluster().ingress(), () -> null)
-                        .put("default", notes.getBytes(UTF_8));
-        try (AdminSession admin = AdminSession.connect(cell.cluster().handle())) {
+                new CodeClient(cluster.ingress(), () -> null).put("default", notes.getBytes(UTF_8));
+        try (AdminSession admin = AdminSession.connect(cluster.local().handle())) {
             final FunctionVersions stored = admin.versions("default", "old").withDocument(digest);
             admin.catalog(line -> {}).apply(stored, Change.NOTES);
         }
-        berth("functions url old --auth none");
+        berth.ok("functions url old --auth none");
         assertEquals("200", status(0, "127.0.0.1", "/url/default/old/" + id + "/"));
         assertEquals("404", status(0, "old.default.apps.test", "/"));
 
-        berth("functions url old --add-host");
+        berth.ok("functions url old --add-host");
         assertEquals("200", status(1, "old.default.apps.test", "/"));
         assertEquals("200", status(1, "127.0.0.1", "/url/default/old/" + id + "/"));
     }
 
     @Test
-    void shouldProtectARouteOnEveryFrontEndWhenTheCommandReturns()
-            throws IOException, InterruptedException {
+    void shouldProtectARouteOnEveryFrontEndWhenTheCommandReturns() {
         final String host = "web.shop.apps.test";
         assertEquals(
                 List.of("200", "200"),
                 List.of(status(0, host, "/admin"), status(1, host, "/admin")));
-        berth("routes add web GET /admin Login_App:live --tenant shop --auth iam");
+        berth.ok("routes add web GET /admin Login_App:live --tenant shop --auth iam");
         assertEquals(
                 List.of("403", "403"),
                 List.of(status(0, host, "/admin"), status(1, host, "/admin")));
@@ -189,50 +175,15 @@ class HostsTest {
     }
 
     private static String status(
-            final int frontEnd, final String host, final String path, final String... options)
-            throws IOException, InterruptedException {
-        final List<String> curl =
-                new ArrayList<>(
-                        List.of(
-                                Installed.program("curl"),
-                                "--silent",
-                                "--output",
-                                "/dev/null",
-                                "--write-out",
-                                "%{http_code}",
-                                "--connect-to",
-                                "::" + URI.create(cell.url(frontEnd)).getAuthority(),
-                                "http://" + host + path));
-        curl.addAll(List.of(options));
-        return run(curl.toArray(String[]::new));
-    }
-
-    private static String run(final String... command) throws IOException, InterruptedException {
-        final ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().keySet().retainAll(List.of("PATH"));
-        builder.environment().put("HOME", home.toString());
-        final Path said = Files.createTempFile(home, "said", "");
-        final Process process =
-                builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
-        try {
-            assertEquals(0, process.waitFor(), Files.readString(said));
-            return Files.readString(said);
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
-    }
-
-    private static void berth(final String line) {
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        final PrintStream stream = new PrintStream(said, true, UTF_8);
-        assertEquals(
-                0,
-                BerthCommand.execute(
-                        stream,
-                        stream,
-                        (line + " --connect-timeout 60s --ingress " + cell.cluster().ingress())
-                                .split(" ")),
-                () -> line + ": " + said);
+            final int frontEnd, final String host, final String path, final String... options) {
+        return ClientScripts.isolated(
+                        home,
+                        Program.require("curl"),
+                        "--silent --output /dev/null --write-out %{http_code}".split(" "),
+                        "--connect-to",
+                        "::127.0.0.1:" + cluster.port(frontEnd),
+                        "http://" + host + path,
+                        options)
+                .ok();
     }
 }

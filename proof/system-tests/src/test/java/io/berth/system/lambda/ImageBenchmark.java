@@ -7,9 +7,9 @@ import io.berth.bench.latency.PairedRatio;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.harness.Harness;
-import io.berth.system.Said;
-import io.berth.testing.HostPrograms;
+import io.berth.system.TestCluster;
 import io.berth.testing.LoopbackRegistry;
+import io.berth.testing.Program;
 import io.berth.testing.TestImages;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +51,7 @@ class ImageBenchmark {
     private static final String HANDLER = "def handler(event, context): return 1\n";
 
     @TempDir private Path directory;
-    private LambdaCluster cluster;
+    private TestCluster cluster;
     private LambdaClient lambda;
     private int coldFunctions;
 
@@ -67,13 +67,13 @@ class ImageBenchmark {
                         .frontEnds(1)
                         .workerProperty("berth.worker.spares", "0");
         try (LoopbackRegistry registry = LoopbackRegistry.start(directory);
-                LambdaCluster started = new LambdaCluster(LambdaCluster.allow(context, registry))) {
+                TestCluster started = TestCluster.of(ImageFunctionsTest.allow(context, registry))) {
             cluster = started;
-            lambda = cluster.sdk(cluster.url(0));
+            lambda = cluster.sdk(0);
             final String first = registry.push(layout, "app:1");
             TestImages.addLayer(layout, "var/task", Map.of("app.py", HANDLER + "# changed\n"));
             final String second = registry.push(layout, "app:2");
-            HostPrograms.run(directory, "sync");
+            Program.of("sync").in(directory).ok();
             writeZipCode();
             createZip("zip");
             IntStream.range(0, 60).forEach(i -> warmMs("zip"));
@@ -102,8 +102,8 @@ class ImageBenchmark {
             random.nextBytes(noise);
             Files.write(data.resolve("file-" + i), Arrays.copyOf(noise, FILE_BYTES));
         }
-        HostPrograms.run(directory, "tar --remove-files -cf data.tar data");
-        HostPrograms.run(layout, "umoci raw add-layer --image .", directory.resolve("data.tar"));
+        Program.of("tar --remove-files -cf data.tar data").in(directory).ok();
+        Program.of("umoci raw add-layer --image .", directory.resolve("data.tar")).in(layout).ok();
         Files.delete(directory.resolve("data.tar"));
         return layout;
     }
@@ -123,12 +123,10 @@ class ImageBenchmark {
     }
 
     private void createZip(final String name) {
-        final Said said =
-                Said.run(
+        cluster.berthByAddress()
+                .ok(
                         "functions create " + name + " --runtime provided --memory 128 --code",
-                        directory.resolve("zip"),
-                        "--ingress=" + cluster.cluster().ingress());
-        assertEquals(0, said.code(), said::toString);
+                        directory.resolve("zip"));
     }
 
     private void createImage(final String name, final String uri) {

@@ -1,5 +1,7 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.threeNodes;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +14,7 @@ import io.berth.code.CodeKey;
 import io.berth.code.FileTrees;
 import io.berth.code.StoredImage;
 import io.berth.concurrent.Await;
+import io.berth.image.RegistrySettings;
 import io.berth.json.Json;
 import io.berth.ops.cluster.ClusterBackup;
 import io.berth.ops.cluster.ClusterRestore;
@@ -19,9 +22,9 @@ import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.Harness;
-import io.berth.system.Said;
-import io.berth.testing.HostPrograms;
+import io.berth.system.TestCluster;
 import io.berth.testing.LoopbackRegistry;
+import io.berth.testing.Program;
 import io.berth.testing.TestImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +62,7 @@ class ImageFunctionsTest {
 
     @TempDir private Path directory;
     private LoopbackRegistry registry;
-    private LambdaCluster cell;
+    private TestCluster cluster;
     private LambdaClient lambda;
 
     @BeforeEach
@@ -67,20 +70,20 @@ class ImageFunctionsTest {
         assumeTrue(
                 LoopbackRegistry.isInstalled()
                         && TestImages.isInstalled()
-                        && HostPrograms.areInstalled("bwrap", "busybox"),
+                        && Program.isInstalled("bwrap", "busybox"),
                 "docker-registry, htpasswd, skopeo, umoci, bwrap or busybox is missing");
         registry = LoopbackRegistry.start(directory);
     }
 
     @AfterEach
     void stop() {
-        CloseHelper.closeAll(cell, registry);
+        CloseHelper.closeAll(cluster, registry);
     }
 
     @Test
     void shouldDeployWithTheAwsCommandLineAndRunWithoutTheRegistry() throws Exception {
         assumeTrue(
-                HostPrograms.areInstalled("buildah", "/usr/bin/aws"),
+                Program.isInstalled("buildah", "/usr/bin/aws"),
                 "buildah or the AWS CLI is missing");
         final Path base = TestImages.pythonBase(directory);
         final String first = registry.push(build(base, 1), "app:1");
@@ -92,8 +95,8 @@ class ImageFunctionsTest {
                 "1\n2\n",
                 ClientScripts.run(
                         directory,
-                        cell.url(0),
-                        LambdaCluster.ANY_KEY,
+                        cluster.url(0),
+                        TestCluster.ANY_KEY,
                         "bash",
                         "image-with-cli.sh",
                         first,
@@ -110,7 +113,7 @@ class ImageFunctionsTest {
                         .toList());
         berth("functions rollback f");
         assertEquals(1, call("f").path("release").asInt());
-        assertTrue(berth("functions update f --image", layout).contains("copied 0"));
+        assertHas(berth("functions update f --image", layout), "copied 0");
         assertEquals(2, call("f").path("release").asInt());
     }
 
@@ -145,16 +148,17 @@ class ImageFunctionsTest {
         huge.setSize(StoredImage.MAX_BYTES + 1);
         final byte[] header = new byte[10_240];
         huge.writeEntryHeader(header, ZipEncodingHelper.getZipEncoding("UTF-8"), true);
-        HostPrograms.run(
-                oversized,
-                "umoci raw add-layer --image .",
-                Files.write(directory.resolve("huge.tar"), header));
+        Program.of(
+                        "umoci raw add-layer --image .",
+                        Files.write(directory.resolve("huge.tar"), header))
+                .in(oversized)
+                .ok();
         assertImportFails(registry.push(oversized, "app:3"), "at most 10 GB");
 
         addRandomLayer(layout, STORE_MB);
         assertImportFails(registry.push(layout, "app:4"), "raise berth.code.max.size");
 
-        HostPrograms.run(layout, "umoci config --image . --architecture arm64");
+        Program.of("umoci config --image . --architecture arm64").in(layout).ok();
         final String foreign = registry.push(layout, "app:5");
         final LambdaException refusal = assertThrows(LambdaException.class, () -> update(foreign));
         assertTrue(
@@ -173,30 +177,31 @@ class ImageFunctionsTest {
         berth("functions create f --image", layout);
         // A small layer is its own only part.
         final Path part =
-                cell.cluster()
-                        .node(0)
+                cluster.node(0)
                         .directory()
                         .resolve("data/code")
                         .resolve(new CodeKey("default", layersOf(layout).get(0)).fileName());
-        cell.await("the part to arrive", () -> Files.exists(part));
+        cluster.await("the part to arrive", () -> Files.exists(part));
 
         Files.delete(part);
-        cell.await("the part to be repaired", () -> Files.exists(part));
+        cluster.await("the part to be repaired", () -> Files.exists(part));
         assertTrue(CodeKey.isIntact(part));
 
-        new ClusterBackup(cell.cluster(), line -> {}).take(directory.resolve("backup"));
-        cell.cluster().worker(0).stop(Harness.LIMIT);
-        cell.killNodes();
-        for (final LocalProcess node : cell.cluster().nodes()) {
+        new ClusterBackup(cluster.local(), line -> {}).take(directory.resolve("backup"));
+        cluster.worker(0).stop(Harness.LIMIT);
+        cluster.killNodes();
+        for (final LocalProcess node : cluster.local().nodes()) {
             FileTrees.delete(node.directory().resolve("data/code"));
         }
         assertTrue(Files.isDirectory(directory.resolve("cache")));
         FileTrees.delete(directory.resolve("cache"));
-        final ClusterRestore restore = new ClusterRestore(cell.cluster(), line -> {});
+        final ClusterRestore restore = new ClusterRestore(cluster.local(), line -> {});
         restore.raise(restore.replace(directory.resolve("backup")), Duration.ZERO);
-        cell.cluster().startWorkers();
+        cluster.local().startWorkers();
 
-        cell.await("the function to run", () -> run("invoke f").out().contains("\"release\": 1"));
+        cluster.await(
+                "the function to run",
+                () -> cluster.berthByAddress().run("invoke f").out().contains("\"release\": 1"));
     }
 
     @Test
@@ -205,11 +210,11 @@ class ImageFunctionsTest {
         start(1, 2);
         final String uri = registry.push(image(), "app:1");
         // The import waits for this worker.
-        cell.strike(Signal.STOP, cell.cluster().worker(0));
+        cluster.strike(Signal.STOP, cluster.worker(0));
         create("f", uri);
-        cell.strike(Signal.KILL, cell.frontEnd(0));
-        cell.strike(Signal.CONT, cell.cluster().worker(0));
-        lambda = cell.sdk(cell.url(1));
+        cluster.strike(Signal.KILL, cluster.frontEnd(0));
+        cluster.strike(Signal.CONT, cluster.worker(0));
+        lambda = cluster.sdk(1);
 
         assertEquals(State.PENDING, shown("f").state());
         assertEquals(ImportStatus.ABANDONED, settled("f").stateReason());
@@ -220,19 +225,22 @@ class ImageFunctionsTest {
     }
 
     private void start(final int nodes, final int frontEnds) {
-        cell =
-                new LambdaCluster(
-                        LambdaCluster.allow(
-                                        new LocalClusterContext()
-                                                .nodes(nodes)
-                                                .workers(1)
-                                                .frontEnds(frontEnds),
-                                        registry)
+        cluster =
+                TestCluster.of(
+                        allow(threeNodes().nodes(nodes).frontEnds(frontEnds), registry)
                                 .nodeProperty("berth.code.max.size", STORE_MB + "m")
                                 .workerProperty(
                                         "berth.worker.sandbox.dir",
                                         directory.resolve("cache").toString()));
-        lambda = cell.sdk(cell.url(0));
+        lambda = cluster.sdk(0);
+    }
+
+    /** Lets the front ends pull from a registry. */
+    static LocalClusterContext allow(
+            final LocalClusterContext context, final LoopbackRegistry registry) {
+        return context.frontEndProperty(RegistrySettings.REGISTRIES, registry.host())
+                .frontEndProperty(RegistrySettings.CA, registry.ca().toString())
+                .frontEndProperty(RegistrySettings.LOGINS, registry.logins().toString());
     }
 
     private static String source(final int release) {
@@ -251,17 +259,18 @@ class ImageFunctionsTest {
         Files.writeString(
                 context.resolve("Dockerfile"), "FROM oci:" + base + "\nCOPY app.py /var/task/\n");
         final Path layout = directory.resolve("built" + release);
-        HostPrograms.run(
-                directory,
-                "buildah --storage-driver vfs --root",
-                directory.resolve("storage"),
-                "--runroot",
-                directory.resolve("run"),
-                "bud",
-                "--isolation=chroot",
-                "--disable-compression=false",
-                "--tag=oci:" + layout,
-                context);
+        Program.of(
+                        "buildah --storage-driver vfs --root",
+                        directory.resolve("storage"),
+                        "--runroot",
+                        directory.resolve("run"),
+                        "bud",
+                        "--isolation=chroot",
+                        "--disable-compression=false",
+                        "--tag=oci:" + layout,
+                        context)
+                .in(directory)
+                .ok();
         return layout;
     }
 
@@ -269,13 +278,13 @@ class ImageFunctionsTest {
         final byte[] noise = new byte[megabytes << 20];
         new Random(megabytes).nextBytes(noise);
         Files.write(directory.resolve("noise"), noise);
-        HostPrograms.run(directory, "tar -cf noise.tar noise");
-        HostPrograms.run(layout, "umoci raw add-layer --image .", directory.resolve("noise.tar"));
+        Program.of("tar -cf noise.tar noise").in(directory).ok();
+        Program.of("umoci raw add-layer --image .", directory.resolve("noise.tar")).in(layout).ok();
     }
 
     private static List<String> layersOf(final Path layout) throws IOException {
         return Json.MAPPER
-                .readTree(HostPrograms.run(layout, "skopeo inspect --raw oci:."))
+                .readTree(Program.of("skopeo inspect --raw oci:.").in(layout).ok())
                 .path("layers")
                 .findValuesAsText("digest")
                 .stream()
@@ -344,16 +353,7 @@ class ImageFunctionsTest {
         return result;
     }
 
-    private Said run(final String words, final Object... more) {
-        return Said.run(
-                words,
-                Stream.concat(Stream.of(more), Stream.of("--ingress=" + cell.cluster().ingress()))
-                        .toArray());
-    }
-
     private String berth(final String words, final Object... more) {
-        final Said said = run(words, more);
-        assertEquals(0, said.code(), said::toString);
-        return said.out() + said.err();
+        return cluster.berthByAddress().expect(0, words, more).text();
     }
 }

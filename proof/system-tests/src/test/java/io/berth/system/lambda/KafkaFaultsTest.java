@@ -1,11 +1,13 @@
 package io.berth.system.lambda;
 
-import static io.berth.system.lambda.SourceCluster.TENANT;
+import static io.berth.system.lambda.Sources.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.events.Broker;
 import io.berth.events.Outcome;
 import io.berth.proof.harness.Harness;
+import io.berth.system.SharedCluster;
+import io.berth.system.TestCluster;
 import io.berth.system.lambda.KafkaProxy.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,10 +22,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("concurrent")
 @Tag("release")
 @Timeout(240)
+@ExtendWith(SharedCluster.class)
 class KafkaFaultsTest extends OnKafka {
     private static final List<Fault> FAULTS =
             List.of(
@@ -44,12 +49,17 @@ class KafkaFaultsTest extends OnKafka {
     private KafkaProxy proxy;
     private String mapping;
 
+    @BeforeAll
+    static void start(final TestCluster shared) throws Exception {
+        useKafkaWith(shared);
+    }
+
     @BeforeEach
     void startProxy() throws IOException {
         proxy = new KafkaProxy(broker.port());
         assertEquals(
                 Outcome.OK,
-                cluster.store
+                cluster.store()
                         .sources()
                         .putBroker(
                                 new Broker(
@@ -77,7 +87,7 @@ class KafkaFaultsTest extends OnKafka {
     void shouldKeepARunningBatchWhenAFetchIsDenied() throws Exception {
         createFilled("denied", 1, "wait");
         mapThroughProxy("denied", "TRIM_HORIZON", ",'BatchSize':1");
-        cluster.awaitEvents("denied", 1);
+        sources.awaitEvents("denied", 1);
         final CountDownLatch fetches = new CountDownLatch(1);
         proxy.faults =
                 kind -> {
@@ -90,25 +100,25 @@ class KafkaFaultsTest extends OnKafka {
         // An earlier fetch would still deliver the next record.
         fetches.await();
         send("denied", 0, 1);
-        cluster.awaitState(mapping, "PROBLEM: Broker proxy: Not authorized");
-        Files.createFile(cluster.file("denied", "go"));
+        sources.awaitState(mapping, "PROBLEM: Broker proxy: Not authorized");
+        Files.createFile(sources.file("denied", "go"));
         proxy.heal();
 
         awaitCommitted("denied", 2);
         assertEquals(List.of("0", "1"), offsets("denied"));
-        cluster.awaitState(mapping, "\"LastProcessingResult\":\"OK\"");
+        sources.awaitState(mapping, "\"LastProcessingResult\":\"OK\"");
     }
 
     @Test
     void shouldRepeatNoBatchWhenSettingsChangeWhileCommitsFail() throws Exception {
         createFilled("changed", 5, "wait");
         mapThroughProxy("changed", "TRIM_HORIZON", ",'BatchSize':2");
-        cluster.awaitEvents("changed", 1);
+        sources.awaitEvents("changed", 1);
         proxy.disturb(ApiKeys.OFFSET_COMMIT, Fault.DENY);
-        Files.createFile(cluster.file("changed", "go"));
-        cluster.awaitState(mapping, "does not take note of handled records");
+        Files.createFile(sources.file("changed", "go"));
+        sources.awaitState(mapping, "does not take note of handled records");
         assertEquals(202, cluster.send("PUT", mapping, "{'BatchSize':3}").statusCode());
-        cluster.awaitState(mapping, "No records processed");
+        sources.awaitState(mapping, "No records processed");
         final AtomicInteger commits = new AtomicInteger();
         proxy.faults =
                 kind ->
@@ -143,7 +153,7 @@ class KafkaFaultsTest extends OnKafka {
         send(name, 0, 1);
 
         awaitCommitted(name, 3);
-        cluster.cell.await(Harness.LIMIT, left::toString, left::isEmpty);
+        cluster.await(Harness.LIMIT, left::toString, left::isEmpty);
         assertEquals(List.of("2"), offsets(name));
     }
 
@@ -162,14 +172,14 @@ class KafkaFaultsTest extends OnKafka {
         mapThroughProxy("stormy", "TRIM_HORIZON", ",'BatchSize':20");
         for (int round = 0; round < 50; round++) {
             IntStream.range(0, 3).forEach(partition -> send("stormy", partition, 20));
-            cluster.awaitEvents("stormy", 3 * round + 1);
+            sources.awaitEvents("stormy", 3 * round + 1);
         }
 
         awaitCommitted("stormy", 3_000);
         for (final String partition : List.of("stormy-0", "stormy-1", "stormy-2")) {
             assertEquals(
                     IntStream.range(0, 1_000).mapToObj(Integer::toString).toList(),
-                    cluster.events("stormy").stream()
+                    sources.events("stormy").stream()
                             .flatMap(
                                     event ->
                                             event
@@ -182,13 +192,13 @@ class KafkaFaultsTest extends OnKafka {
 
     @Test
     void shouldWaitForABrokerThatCommitsSlowly() throws Exception {
-        createFilled("slow", 1);
+        createFilled("sluggish", 1);
         proxy.delayMs = 5_500;
         proxy.disturb(ApiKeys.OFFSET_COMMIT, Fault.DELAY);
-        mapThroughProxy("slow", "TRIM_HORIZON", "");
+        mapThroughProxy("sluggish", "TRIM_HORIZON", "");
 
-        awaitCommitted("slow", 1);
-        assertEquals(List.of("0"), offsets("slow"));
+        awaitCommitted("sluggish", 1);
+        assertEquals(List.of("0"), offsets("sluggish"));
     }
 
     @Test
@@ -197,7 +207,7 @@ class KafkaFaultsTest extends OnKafka {
         proxy.disturb(ApiKeys.FETCH, Fault.LOSE_RESPONSE);
         mapThroughProxy("silent", "TRIM_HORIZON", "");
 
-        cluster.awaitState(
+        sources.awaitState(
                 mapping, "PROBLEM: Broker proxy: It does not deliver the records of silent-0.");
         proxy.heal();
         awaitCommitted("silent", 1);
@@ -213,7 +223,7 @@ class KafkaFaultsTest extends OnKafka {
         mapThroughProxy("leaderless", "TRIM_HORIZON", "");
 
         awaitCommitted("leaderless", 2);
-        cluster.awaitState(mapping, "It does not deliver the records of leaderless-0.");
+        sources.awaitState(mapping, "It does not deliver the records of leaderless-0.");
         proxy.heal();
         awaitCommitted("leaderless", 3);
         assertEquals(List.of("0 1", "0"), offsets("leaderless"));

@@ -1,6 +1,9 @@
 package io.berth.system.lambda;
 
-import static io.berth.system.lambda.SourceCluster.TENANT;
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.parse;
+import static io.berth.system.lambda.Sources.TENANT;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +13,8 @@ import io.berth.events.EventInfo;
 import io.berth.events.EventState;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
-import io.berth.system.Said;
+import io.berth.proof.events.StoreMembers;
+import io.berth.system.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -21,6 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -31,6 +36,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +54,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KafkaMappingsTest extends OnKafka {
     private static final String REPORTS = ",'FunctionResponseTypes':['ReportBatchItemFailures']";
+
+    @BeforeAll
+    static void start() throws Exception {
+        useKafkaWith(TestCluster.of(oneNode().frontEnds(1).eventMembers(1)));
+    }
+
+    @AfterAll
+    static void stop() {
+        CloseHelper.close(cluster);
+    }
 
     private static String failure(final String topic, final int offset) {
         return "{\"batchItemFailures\":[{\"itemIdentifier\":{\"partition\":\"%s-0\",\"offset\":%d}}]}"
@@ -74,9 +91,9 @@ class KafkaMappingsTest extends OnKafka {
         awaitCommitted("partial", 5);
         assertEquals(List.of("0 1 2", "0 1 2", "0 1 2", "1 2", "3 4"), offsets("partial"));
         send("partial", 0, 1);
-        final JsonNode last = cluster.awaitEvents("partial", 6).get(5);
+        final JsonNode last = sources.awaitEvents("partial", 6).get(5);
         assertEquals(
-                SourceCluster.parse(
+                parse(
 """
 {"eventSource":"SelfManagedKafka","bootstrapServers":"%s","records":{"partial-0":[{"topic":"partial","partition":0,"offset":5,
 "timestamp":%s,"timestampType":"CREATE_TIME","key":"a2V5","value":"dmFsdWU=","headers":[{"h":[1,-1]}]}]}}"""
@@ -89,11 +106,11 @@ class KafkaMappingsTest extends OnKafka {
         create("ordered", 2, "wait");
         send("ordered", 0, 4);
         map("ordered", "TRIM_HORIZON", ",'BatchSize':2");
-        cluster.awaitEvents("ordered", 1);
+        sources.awaitEvents("ordered", 1);
         send("ordered", 1, 2);
         awaitCommitted("ordered", 2);
         assertEquals(List.of("0 1", "0 1"), offsets("ordered"));
-        Files.createFile(cluster.file("ordered", "go"));
+        Files.createFile(sources.file("ordered", "go"));
         awaitCommitted("ordered", 6);
         assertEquals(List.of("0 1", "0 1", "2 3"), offsets("ordered"));
     }
@@ -104,10 +121,10 @@ class KafkaMappingsTest extends OnKafka {
         map("poison", "TRIM_HORIZON", ",'BatchSize':3,'MaximumRetryAttempts':1" + REPORTS);
         awaitCommitted("poison", 3);
         final EventInfo kept =
-                cluster.store.list(TENANT, "poison", EventState.FAILED, "", 10).items().get(0);
+                cluster.store().list(TENANT, "poison", EventState.FAILED, "", 10).items().get(0);
         assertEquals("RetriesExhausted 2", kept.condition() + ' ' + kept.runs());
-        cluster.store.replay(TENANT, List.of(kept.id()));
-        cluster.awaitEvents("poison", 4);
+        cluster.store().replay(TENANT, List.of(kept.id()));
+        sources.awaitEvents("poison", 4);
         assertEquals(List.of("0 1 2", "1 2", "2", "1"), offsets("poison"));
     }
 
@@ -120,26 +137,28 @@ class KafkaMappingsTest extends OnKafka {
                 .get();
         logIn("wrong-password");
         final String mapping = map("outage", "LATEST", "");
-        cluster.awaitState(mapping, "PROBLEM: Broker kafka: It refuses the login.");
+        sources.awaitState(mapping, "PROBLEM: Broker kafka: It refuses the login.");
         send("outage", 0, 1);
         logIn(BrokerProcess.PASSWORD);
         awaitCommitted("outage", 2);
         broker.signal(Signal.STOP);
         try {
-            cluster.awaitState(
+            sources.awaitState(
                     mapping,
                     "PROBLEM: Broker kafka: It cannot be reached, or does not respond in time.");
         } finally {
             broker.signal(Signal.CONT);
         }
         send("outage", 0, 1);
-        cluster.awaitEvents("outage", 2);
-        cluster.restartMember();
+        sources.awaitEvents("outage", 2);
+        final StoreMembers members = new StoreMembers(cluster);
+        members.kill(members.all());
+        members.startAll();
         awaitCommitted("outage", 3);
-        Files.createFile(cluster.file("outage", "go"));
+        Files.createFile(sources.file("outage", "go"));
         assertEquals(List.of("1", "2", "2"), offsets("outage"));
-        cluster.awaitState(mapping, "\"LastProcessingResult\":\"OK\"");
-        assertFalse(cluster.berth("brokers list --json").contains(BrokerProcess.PASSWORD));
+        sources.awaitState(mapping, "\"LastProcessingResult\":\"OK\"");
+        assertFalse(berth.ok("brokers list --json").contains(BrokerProcess.PASSWORD));
     }
 
     private static KafkaProducer<byte[], byte[]> compressingProducer(final String codec) {
@@ -171,7 +190,7 @@ class KafkaMappingsTest extends OnKafka {
         map(codec, "TRIM_HORIZON", "");
 
         awaitCommitted(codec, 40);
-        final List<JsonNode> events = cluster.events(codec);
+        final List<JsonNode> events = sources.events(codec);
         assertEquals(
                 IntStream.range(0, 40).boxed().toList(),
                 events.stream()
@@ -214,7 +233,7 @@ class KafkaMappingsTest extends OnKafka {
         }
         final String mapping = map("dense", "TRIM_HORIZON", ",'BatchSize':2");
 
-        cluster.awaitEvents("dense", 1);
+        sources.awaitEvents("dense", 1);
         assertEquals(List.of("0 1"), offsets("dense"));
         final String id = mapping.substring(mapping.lastIndexOf('/') + 1);
         assertEquals(
@@ -223,7 +242,7 @@ class KafkaMappingsTest extends OnKafka {
                         .filter(line -> line.contains(id))
                         .toList());
         assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
-        Files.createFile(cluster.file("dense", "go"));
+        Files.createFile(sources.file("dense", "go"));
     }
 
     @Test
@@ -240,7 +259,11 @@ class KafkaMappingsTest extends OnKafka {
         assertEquals(
                 List.of(
                         "Only the position of oversized-0@1 is kept: a record exceeds the payload limit"),
-                cluster.store.list(TENANT, "oversized", EventState.FAILED, "", 10).items().stream()
+                cluster
+                        .store()
+                        .list(TENANT, "oversized", EventState.FAILED, "", 10)
+                        .items()
+                        .stream()
                         .map(EventInfo::error)
                         .toList());
     }
@@ -268,7 +291,7 @@ class KafkaMappingsTest extends OnKafka {
         map("neighbour", "TRIM_HORIZON", "");
         final String mapping = map("huge", "TRIM_HORIZON", "");
 
-        cluster.awaitState(mapping, "PROBLEM: It exceeded its memory");
+        sources.awaitState(mapping, "PROBLEM: It exceeded its memory");
         send("neighbour", 0, 1);
         awaitCommitted("neighbour", 1);
         assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
@@ -286,19 +309,15 @@ class KafkaMappingsTest extends OnKafka {
         map("large", "TRIM_HORIZON", ",'BatchSize':1,'MaximumRetryAttempts':0");
         awaitCommitted("large", 3);
 
-        final Said said =
-                Said.run(
-                        "events replay --function large --dir", cluster.cell.cluster().directory());
+        berth.expect(1, "events replay --function large").has("too large to keep");
 
-        assertTrue(
-                said.code() == 1 && said.toString().contains("too large to keep"), said::toString);
-        cluster.awaitEvents("large", 3);
+        sources.awaitEvents("large", 3);
         assertEquals(List.of("0", "2", "2"), offsets("large"));
         assertEquals(List.of("PayloadTooLarge", "RetriesExhausted"), conditions("large"));
     }
 
     private static List<String> conditions(final String function) {
-        return cluster.store.list(TENANT, function, EventState.FAILED, "", 10).items().stream()
+        return cluster.store().list(TENANT, function, EventState.FAILED, "", 10).items().stream()
                 .map(EventInfo::condition)
                 .sorted()
                 .toList();
@@ -372,10 +391,7 @@ class KafkaMappingsTest extends OnKafka {
         awaitCommitted("expired", 5);
         assertEquals(List.of("3 4"), offsets("expired"));
         final String log = Files.readString(member().logFile());
-        assertTrue(
-                log.contains(
-                        "Kafka no longer has offset 1 of expired-0, so reading continues at 3."),
-                log);
+        assertHas(log, "Kafka no longer has offset 1 of expired-0, so reading continues at 3.");
     }
 
     @Tag("release")
@@ -385,7 +401,7 @@ class KafkaMappingsTest extends OnKafka {
         final String mapping = map("reborn", "TRIM_HORIZON", ",'BatchSize':1");
         awaitCommitted("reborn", 1);
         admin.deleteTopics(List.of("reborn")).all().get();
-        cluster.awaitState(mapping, "The topic reborn does not exist.");
+        sources.awaitState(mapping, "The topic reborn does not exist.");
         admin.createTopics(List.of(new NewTopic("reborn", 1, (short) 1))).all().get();
         try (KafkaProducer<byte[], byte[]> out = compressingProducer("none")) {
             out.send(new ProducerRecord<>("reborn", null));
@@ -400,6 +416,6 @@ class KafkaMappingsTest extends OnKafka {
     }
 
     private static LocalProcess member() {
-        return cluster.cell.cluster().eventMembers().get(0);
+        return cluster.local().eventMembers().get(0);
     }
 }

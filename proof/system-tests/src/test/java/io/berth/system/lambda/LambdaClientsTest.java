@@ -1,5 +1,6 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
 import static io.berth.system.lambda.ClientScripts.PYTHON;
 import static io.berth.system.lambda.ClientScripts.assumeBoto3;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -19,18 +20,16 @@ import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.json.Json;
 import io.berth.logs.LogQuery;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.PropertiesFile;
 import io.berth.proof.harness.Harness;
-import io.berth.system.Installed;
+import io.berth.system.TestCluster;
+import io.berth.testing.Http;
+import io.berth.testing.Program;
 import io.berth.testing.ReferenceData;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,8 +41,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +58,9 @@ import software.amazon.awssdk.services.lambda.model.LambdaException;
 import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.lambda.model.TooManyRequestsException;
 
-/** AWS's own clients on one cell. One front end has no access keys, the other checks signatures. */
+/**
+ * AWS's own clients on one cluster. One front end has no access keys, the other checks signatures.
+ */
 @Timeout(300)
 @Tag("concurrent")
 class LambdaClientsTest {
@@ -82,7 +82,7 @@ class LambdaClientsTest {
             """;
 
     @TempDir static Path home;
-    private static LambdaCluster cell;
+    @AutoClose private static TestCluster cluster;
     private static AccessKey key;
     private static LambdaClient sdk;
     private static LambdaAsyncClient async;
@@ -90,56 +90,50 @@ class LambdaClientsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        Installed.program("python3");
-        Installed.program("node");
-        cell = new LambdaCluster(new LocalClusterContext().nodes(1).workers(1).frontEnds(2));
+        Program.requireAll("python3", "node");
+
         final AccessKeys keys = AccessKeys.loadOrMake(home.resolve("access.keys"));
         key = keys.add("default");
         keys.add("other");
-        PropertiesFile.update(
-                cell.frontEnd(SIGNED).directory().resolve("front-end.properties"),
+        final Map<String, String> signed =
                 Map.of(
                         FrontEndSettings.ACCESS_KEYS,
                         keys.file().toString(),
                         FrontEndSettings.DRAIN,
-                        "8s"));
-        cell.frontEnd(SIGNED).stop(Harness.LIMIT);
-        cell.restartFrontEnds();
+                        "8s");
+        cluster =
+                TestCluster.of(
+                        oneNode().frontEnds(2),
+                        local ->
+                                PropertiesFile.update(
+                                        local.directory()
+                                                .resolve("front-end-1/front-end.properties"),
+                                        signed));
         sdk = signing(key);
         async =
-                cell.own(
-                        LambdaCluster.pointed(LambdaAsyncClient.builder(), cell.url(SIGNED), key)
+                cluster.own(
+                        TestCluster.pointed(LambdaAsyncClient.builder(), cluster.url(SIGNED), key)
                                 .build());
         code = ClientScripts.zipFunctions(home);
         create("echo");
-        create("stream", "nodejs20.x", "stream.handler");
-    }
-
-    @AfterAll
-    static void end() {
-        CloseHelper.close(cell);
+        create("stream", "nodejs20.x", "stream");
     }
 
     private static LambdaClient signing(final AccessKey with) {
-        return cell.own(
-                LambdaCluster.pointed(LambdaClient.builder(), cell.url(SIGNED), with).build());
+        return cluster.sdk(cluster.url(SIGNED), with);
     }
 
     private static void create(final String name) {
-        create(name, "python3.11", "function.handler");
+        create(name, "python3.11", "function");
     }
 
-    private static void create(final String name, final String runtime, final String handler) {
+    private static void create(final String name, final String runtime, final String file) {
         sdk.createFunction(
-                function ->
-                        function.functionName(name)
-                                .runtime(runtime)
-                                .handler(handler)
-                                .timeout(600)
-                                .memorySize(256)
-                                .publish(true)
-                                .role("arn:aws:iam::000000000000:role/any")
-                                .code(from -> from.zipFile(code)));
+                ClientScripts.function(name, runtime, file, code)
+                        .timeout(600)
+                        .memorySize(256)
+                        .publish(true)
+                        .build());
         sdk.waiter().waitUntilFunctionActiveV2(function -> function.functionName(name));
     }
 
@@ -156,9 +150,9 @@ class LambdaClientsTest {
         return assertThrows(LambdaException.class, call::run).awsErrorDetails().errorCode();
     }
 
-    private static String run(final String program, final String script, final String... arguments)
-            throws Exception {
-        return ClientScripts.run(home, cell.url(SIGNED), key, program, script, arguments);
+    private static String run(
+            final String program, final String script, final String... arguments) {
+        return ClientScripts.run(home, cluster.url(SIGNED), key, program, script, arguments);
     }
 
     @Tag("long")
@@ -276,13 +270,13 @@ class LambdaClientsTest {
                                 .recursiveLoopAsString();
         final Consumer<String> set =
                 value ->
-                        cell.sdk(cell.url(OPEN))
+                        cluster.sdk(OPEN)
                                 .putFunctionRecursionConfig(
                                         of -> of.functionName("loop").recursiveLoop(value));
 
         assertEquals("Terminate", setting.get());
         assertEquals("\"RecursiveInvocationException after 16\"", loop.get());
-        cell.await(
+        cluster.await(
                 "the reason in its log", () -> logOf("loop").contains("stopped a recursive loop"));
         assertEquals("ValidationException", refusal(() -> set.accept("Sometimes")));
         set.accept("Allow");
@@ -293,13 +287,8 @@ class LambdaClientsTest {
 
     private static String logOf(final String function) {
         final LogQuery query = new LogQuery("default", function, "", 0, Map.of(), 100);
-        final HttpRequest request =
-                HttpRequest.newBuilder(URI.create(cell.url(OPEN) + "/page/logs"))
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(query)))
-                        .build();
-        return HttpClient.newHttpClient()
-                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                .join()
+        return Http.request("POST", cluster.url(OPEN) + "/page/logs", Json.bytes(query))
+                .send()
                 .body();
     }
 
@@ -348,10 +337,9 @@ class LambdaClientsTest {
     @Test
     void shouldLetInByKeyAndOnlyToTheTenantsOfItsOwn() {
         final Consumer<LambdaClient> call = client -> client.invoke(to -> to.functionName("echo"));
-        call.accept(cell.sdk(cell.url(OPEN)));
+        call.accept(cluster.sdk(OPEN));
         assertEquals(
-                "UnrecognizedClientException",
-                refusal(() -> call.accept(cell.sdk(cell.url(SIGNED)))));
+                "UnrecognizedClientException", refusal(() -> call.accept(cluster.sdk(SIGNED))));
         assertEquals(
                 "InvalidSignatureException",
                 refusal(() -> call.accept(signing(new AccessKey(key.id(), "", "wrong")))));
@@ -407,8 +395,8 @@ class LambdaClientsTest {
     @Tag("long")
     @Test
     void shouldRunAStreamToItsEndWhoseReaderHasGone() throws IOException {
-        create("unread", "nodejs20.x", "stream.handler");
-        final URI url = URI.create(cell.url(OPEN));
+        create("unread", "nodejs20.x", "stream");
+        final URI url = URI.create(cluster.url(OPEN));
         try (Socket reader = new Socket(url.getHost(), url.getPort())) {
             reader.getOutputStream()
                     .write(
@@ -418,9 +406,9 @@ class LambdaClientsTest {
             assertEquals("HTTP/1.1 200", new String(reader.getInputStream().readNBytes(12), UTF_8));
         }
         // A run that is cancelled takes its sandbox with it.
-        cell.await(
+        cluster.await(
                 "its sandbox to be idle",
-                () -> cell.operator().describeFunction("default", "unread").idle() == 1);
+                () -> cluster.operator().describeFunction("default", "unread").idle() == 1);
     }
 
     @Tag("long")
@@ -432,26 +420,26 @@ class LambdaClientsTest {
         final CompletableFuture<String> endless =
                 CompletableFuture.supplyAsync(
                         () -> refusal(() -> invoke("single", "{'sleep': 600}")));
-        cell.await("an endless call", () -> runs("single"));
+        cluster.await("an endless call", () -> runs("single"));
         final TooManyRequestsException throttled =
                 assertThrows(
                         TooManyRequestsException.class,
-                        () -> cell.sdk(cell.url(OPEN)).invoke(call -> call.functionName("single")));
+                        () -> cluster.sdk(OPEN).invoke(call -> call.functionName("single")));
         assertEquals(
                 "ReservedFunctionConcurrentInvocationLimitExceeded 1",
                 throttled.reasonAsString() + " " + throttled.retryAfterSeconds());
 
         final StringBuffer seen = new StringBuffer();
         final CompletableFuture<String> stream = stream("stream", "{'end': 'never'}", seen);
-        cell.await("the first part, before the function ends", () -> seen.indexOf("one") > 0);
-        cell.createFunction(FunctionSettings.defaults("default", "short"));
+        cluster.await("the first part, before the function ends", () -> seen.indexOf("one") > 0);
+        cluster.createFunction(FunctionSettings.defaults("default", "short"));
         final CompletableFuture<InvokeResponse> brief =
                 async.invoke(call -> call.functionName("short").payload(json("2000000")));
-        cell.await("a short call", () -> brief.isDone() || runs("short"));
-        cell.frontEnd(SIGNED).stop(Harness.LIMIT);
-        cell.await("its exit code", () -> cell.frontEnd(SIGNED).exitCode().isPresent());
-        final int exitCode = cell.frontEnd(SIGNED).exitCode().getAsInt();
-        cell.restartFrontEnds();
+        cluster.await("a short call", () -> brief.isDone() || runs("short"));
+        cluster.frontEnd(SIGNED).stop(Harness.LIMIT);
+        cluster.await("its exit code", () -> cluster.frontEnd(SIGNED).exitCode().isPresent());
+        final int exitCode = cluster.frontEnd(SIGNED).exitCode().getAsInt();
+        cluster.restartFrontEnds();
 
         assertEquals(0, exitCode);
         assertNull(brief.join().functionError());
@@ -460,7 +448,7 @@ class LambdaClientsTest {
     }
 
     private static boolean runs(final String function) {
-        return cell.operator().describeFunction("default", function).busy() == 1;
+        return cluster.operator().describeFunction("default", function).busy() == 1;
     }
 
     @Tag("long")
@@ -469,7 +457,7 @@ class LambdaClientsTest {
         try (BerthClient client =
                 BerthClient.connect(
                         new InvokeClientContext()
-                                .ingressEndpoints(cell.cluster().ingress())
+                                .ingressEndpoints(cluster.ingress())
                                 .settings(ClientSettings.defaults().withFunctions(2)))) {
             for (final String name :
                     List.of("echo", "a", "b", "c", "echo", "b", "c", "a", "echo")) {

@@ -1,32 +1,27 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.FunctionInfo;
-import io.berth.ops.local.LocalClusterContext;
-import io.berth.system.Installed;
-import io.berth.system.Said;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import io.berth.system.Callers;
+import io.berth.system.TestCluster;
+import io.berth.testing.Http;
+import io.berth.testing.Program;
+import io.berth.testing.Zip;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,32 +31,22 @@ import software.amazon.awssdk.services.lambda.LambdaClient;
 /** Python functions over HTTP, with default settings, on a worker whose CPUs they saturate. */
 @Tag("long")
 class LoadBalancingTest {
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private static LambdaCluster cell;
+    @AutoClose private static TestCluster cluster;
     private static LambdaClient lambda;
 
     @BeforeAll
     static void startCluster() {
-        Installed.program("python3");
-        cell =
-                new LambdaCluster(
-                        new LocalClusterContext()
-                                .nodes(1)
-                                .workers(1)
+        Program.require("python3");
+        cluster =
+                TestCluster.of(
+                        oneNode()
                                 .frontEnds(1)
                                 .workerMemoryMb(32_768)
                                 .workerProperty("berth.worker.cores", "1"));
-        lambda = cell.sdk(cell.url(0));
-        cell.await("the worker's load", () -> cell.operator().listWorkers().get(0).cpu() != null);
-    }
-
-    @AfterAll
-    static void stopCluster() {
-        if (cell != null) {
-            cell.close();
-        }
+        lambda = cluster.sdk(0);
+        cluster.await(
+                "the worker's load", () -> cluster.operator().listWorkers().get(0).cpu() != null);
     }
 
     @Test
@@ -84,7 +69,7 @@ class LoadBalancingTest {
         do {
             callers(1, 15, caller -> "crashes", "{\"steps\": 0}");
             final String error = callers(1, 1, caller -> "crashes", "{\"exit\": 1}").get(0).body();
-            assertTrue(error.contains("Runtime.ExitError"), error);
+            assertHas(error, "Runtime.ExitError");
         } while (!load.isDone());
         assertEquals(
                 List.of(),
@@ -126,27 +111,21 @@ class LoadBalancingTest {
     @Test
     void shouldShowABacklogAndRedeployUnderItWithoutAFailedCall() {
         deployAndMeasure("redeployed");
-        final AtomicBoolean isOver = new AtomicBoolean();
-        final CompletableFuture<Void> load = callUntil(isOver, "redeployed");
-        try {
-            cell.await(
+        try (Callers load = loadOn("redeployed")) {
+            cluster.await(
                     "explain to name the cap",
                     () ->
-                            Said.run(
-                                            "explain redeployed --dir",
-                                            cell.cluster().directory().toString())
-                                    .toString()
+                            cluster.berth()
+                                    .run("explain redeployed")
+                                    .text()
                                     .contains("capped by its share of the CPU"));
             final Set<String> former = sandboxesOf("redeployed");
             lambda.updateFunctionConfiguration(
                     request -> request.functionName("redeployed").timeout(59));
-            cell.await(
+            cluster.await(
                     "only new sandboxes",
                     () -> Collections.disjoint(former, sandboxesOf("redeployed")));
-        } finally {
-            isOver.set(true);
         }
-        load.join();
     }
 
     @Test
@@ -162,10 +141,7 @@ class LoadBalancingTest {
                                         request.functionName("aliased")
                                                 .name("live")
                                                 .functionVersion("2")));
-        assertTrue(
-                Said.run("explain aliased:live --dir", cell.cluster().directory().toString())
-                        .toString()
-                        .contains("name the version"));
+        cluster.berth().run("explain aliased:live").has("name the version");
     }
 
     @Test
@@ -173,15 +149,9 @@ class LoadBalancingTest {
         createAliasOfTwoVersions("reverted");
         lambda.updateAlias(
                 request -> request.functionName("reverted").name("live").functionVersion("2"));
-        final String directory = cell.cluster().directory().toString();
+
         assertStartsBeforeTheMove(
-                "reverted",
-                2,
-                1,
-                () -> {
-                    final Said said = Said.run("functions rollback reverted live --dir", directory);
-                    assertEquals(0, said.code(), said::toString);
-                });
+                "reverted", 2, 1, () -> cluster.berth().ok("functions rollback reverted live"));
     }
 
     private static void createAliasOfTwoVersions(final String name) {
@@ -195,30 +165,22 @@ class LoadBalancingTest {
     private static void assertStartsBeforeTheMove(
             final String name, final int from, final int to, final Runnable move) {
         final IntFunction<FunctionInfo> version =
-                number -> cell.operator().describeFunction("default", name + ':' + number);
-        final AtomicBoolean isOver = new AtomicBoolean();
-        final CompletableFuture<Void> load = callUntil(isOver, name + ":live");
-        try {
-            cell.await("bookings", () -> version.apply(from).bookings().running() > 0);
+                number -> cluster.operator().describeFunction("default", name + ':' + number);
+        try (Callers load = loadOn(name + ":live")) {
+            cluster.await("bookings", () -> version.apply(from).bookings().running() > 0);
             move.run();
 
             final FunctionInfo next = version.apply(to);
             assertTrue(next.idle() + next.busy() > 0, "the version has no ready sandbox");
-        } finally {
-            isOver.set(true);
         }
-        load.join();
     }
 
-    private static CompletableFuture<Void> callUntil(
-            final AtomicBoolean isOver, final String function) {
-        return CompletableFuture.runAsync(
-                () -> {
-                    while (!isOver.get()) {
+    private static Callers loadOn(final String function) {
+        return Callers.of(
+                1,
+                () ->
                         assertEquals(
-                                Set.of(200), statuses(callers(24, 4, caller -> function, "{}")));
-                    }
-                });
+                                Set.of(200), statuses(callers(24, 4, caller -> function, "{}"))));
     }
 
     private static Set<String> sandboxesOf(final String function) {
@@ -234,14 +196,14 @@ class LoadBalancingTest {
     /** Calls the function until the balancer counts its calls as demand. */
     private static void deployAndMeasure(final String name) {
         deploy(name);
-        cell.await("an idle worker", () -> demand() == 0);
-        cell.await(
+        cluster.await("an idle worker", () -> demand() == 0);
+        cluster.await(
                 "a measurement of " + name,
                 () -> callers(1, 20, caller -> name, "{}").size() == 20 && demand() > 200);
     }
 
     private static int demand() {
-        return cell.operator().listWorkers().get(0).cpu().demand();
+        return cluster.operator().listWorkers().get(0).cpu().demand();
     }
 
     /** Each caller makes its calls one after the other. Neither they nor the client retry. */
@@ -252,25 +214,14 @@ class LoadBalancingTest {
             final String event) {
         final List<CompletableFuture<List<HttpResponse<String>>>> all = new ArrayList<>();
         for (int caller = 0; caller < callers; caller++) {
-            final HttpRequest request =
-                    HttpRequest.newBuilder(
-                                    URI.create(
-                                            cell.url(0)
-                                                    + "/2015-03-31/functions/"
-                                                    + function.apply(caller)
-                                                    + "/invocations"))
-                            .timeout(LambdaCluster.LIMIT)
-                            .POST(HttpRequest.BodyPublishers.ofString(event))
-                            .build();
+            final Http request = Http.invoke(cluster.url(0), function.apply(caller), event);
             CompletableFuture<List<HttpResponse<String>>> done =
                     CompletableFuture.completedFuture(new ArrayList<>());
             for (int call = 0; call < calls; call++) {
                 done =
                         done.thenCompose(
                                 responses ->
-                                        HTTP.sendAsync(
-                                                        request,
-                                                        HttpResponse.BodyHandlers.ofString())
+                                        request.sendAsync()
                                                 .thenApply(
                                                         response -> {
                                                             responses.add(response);
@@ -283,25 +234,8 @@ class LoadBalancingTest {
     }
 
     private static void deploy(final String name) {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (InputStream source = LoadBalancingTest.class.getResourceAsStream("/lambda/load.py");
-                ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            zip.putNextEntry(new ZipEntry("load.py"));
-            source.transferTo(zip);
-        } catch (final IOException problem) {
-            throw new UncheckedIOException(problem);
-        }
-        lambda.createFunction(
-                request ->
-                        request.functionName(name)
-                                .runtime("python3.11")
-                                .handler("load.handler")
-                                .timeout(60)
-                                .role("arn:aws:iam::000000000000:role/test")
-                                .code(
-                                        code ->
-                                                code.zipFile(
-                                                        SdkBytes.fromByteArray(
-                                                                bytes.toByteArray()))));
+        final Zip zip = new Zip().add("load.py", Path.of("src/test/resources/lambda/load.py"));
+        final SdkBytes code = SdkBytes.fromByteArray(zip.bytes());
+        lambda.createFunction(ClientScripts.function(name, "python3.11", "load", code).build());
     }
 }

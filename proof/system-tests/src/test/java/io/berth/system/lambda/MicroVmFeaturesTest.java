@@ -1,24 +1,25 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.parse;
+import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.proof.harness.FunctionJar;
-import io.berth.system.Installed;
-import io.berth.system.Said;
+import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Program;
 import io.berth.worker.function.FunctionHandler;
 import io.berth.worker.function.InvocationContext;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,34 +31,32 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class MicroVmFeaturesTest {
-    private static final Path APP = MicroVmCluster.FILES.resolve("app.py");
+    private static final Path APP = Guests.FILES.resolve("app.py");
 
     @TempDir private static Path home;
-    private static MicroVmCluster cluster;
+    @AutoClose private static TestCluster cluster;
+    private static Berth berth;
 
     @BeforeAll
     static void start() throws IOException {
-        MicroVmCluster.assumeHost();
-        final Said built = Said.run("worker build-guest --dir", home.resolve("guest"));
-        assertEquals(0, built.code(), built::toString);
-        cluster = new MicroVmCluster(new LocalClusterContext().eventMembers(1));
-        cluster.restartWorkerWith(home.resolve("guest"), 1);
-        cluster.berth("tenants set default --isolation microvm");
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.close(cluster);
+        Guests.assumeHost();
+        BERTH.ok("worker build-guest --dir", home.resolve("guest"));
+        cluster = Guests.start(oneNode().eventMembers(1));
+        berth = cluster.berth();
+        Guests.restartWorkerWith(cluster, home.resolve("guest"), 1);
+        berth.ok("tenants set default --isolation microvm");
     }
 
     @Test
     void shouldLogAndMeterWithTheFunctionsOwnMemory() {
-        cluster.berth("functions create metered --memory 256 --timeout 2m --code", APP);
+        berth.ok("functions create metered --memory 256 --timeout 2m --code", APP);
 
-        cluster.call("metered");
+        Guests.call(cluster, "metered");
 
-        cluster.awaitOutput("the function got hello", "logs metered");
-        cluster.cell.await(
+        cluster.await(
+                "the function got hello",
+                () -> berth.run("logs metered").out().contains("the function got hello"));
+        cluster.await(
                 "the call's usage",
                 () ->
                         usage().path("requests").asInt() > 0
@@ -71,32 +70,33 @@ class MicroVmFeaturesTest {
     }
 
     private static JsonNode usage() {
-        return SourceCluster.parse(cluster.berth("usage --function default/metered --json=-"))
-                .path("total");
+        return parse(berth.ok("usage --function default/metered --json=-")).path("total");
     }
 
     @Test
     void shouldRunTheExtensionOfALayer() {
-        cluster.berth("layers publish watcher --code", MicroVmCluster.FILES.resolve("layer"));
-        cluster.berth(
+        berth.ok("layers publish watcher --code", Guests.FILES.resolve("layer"));
+        berth.ok(
                 "functions create watched --memory 128 --timeout 2m --layer watcher:1 --code", APP);
 
-        cluster.call("watched");
+        Guests.call(cluster, "watched");
 
-        cluster.awaitOutput("the extension saw INVOKE", "logs watched");
+        cluster.await(
+                "the extension saw INVOKE",
+                () -> berth.run("logs watched").out().contains("the extension saw INVOKE"));
     }
 
     @Test
     void shouldRunAJavaHandlerOnlyOnceItIsIsolated() {
-        cluster.berth(
+        berth.ok(
                 "functions create inside --memory 256 --timeout 2m --handler",
                 FunctionJar.write(home.resolve("echo.jar"), Echo.class));
-        final String refusal = cluster.send("inside").body();
-        assertTrue(refusal.contains("update it with --isolated"), refusal);
+        final String refusal = Guests.send(cluster, "inside").body();
+        assertHas(refusal, "update it with --isolated");
 
-        cluster.berth("functions update inside --isolated");
+        berth.ok("functions update inside --isolated");
 
-        assertEquals("hello", cluster.call("inside").get("text").asText());
+        assertEquals("hello", Guests.call(cluster, "inside").get("text").asText());
     }
 
     public static final class Echo implements FunctionHandler {
@@ -108,36 +108,30 @@ class MicroVmFeaturesTest {
 
     @Test
     void shouldRunAnImage() throws IOException {
-        cluster.berth("functions create boxed --memory 128 --timeout 2m --image", buildImage());
+        berth.ok("functions create boxed --memory 128 --timeout 2m --image", buildImage());
 
-        final JsonNode result = cluster.call("boxed");
+        final JsonNode result = Guests.call(cluster, "boxed");
 
-        assertFalse(MicroVmCluster.sharesKernel(result));
+        assertFalse(Guests.sharesKernel(result));
         assertEquals("/app", result.get("directory").asText());
     }
 
     private static Path buildImage() throws IOException {
         final Path context = Files.createDirectory(home.resolve("context"));
-        Files.copy(Path.of(Installed.program("busybox")), context.resolve("busybox"));
+        Files.copy(Path.of(Program.require("busybox")), context.resolve("busybox"));
         for (final String file : List.of("Dockerfile", "bootstrap.sh")) {
-            Files.copy(MicroVmCluster.FILES.resolve("image/" + file), context.resolve(file));
+            Files.copy(Guests.FILES.resolve("image/" + file), context.resolve(file));
         }
-        final Process buildah =
-                new ProcessBuilder(
-                                Installed.program("buildah"),
-                                "--storage-driver=vfs",
-                                "--root=" + home.resolve("storage"),
-                                "--runroot=" + home.resolve("run"),
-                                "bud",
-                                "--isolation=chroot",
-                                "--tag=oci-archive:image.tar",
-                                context.toString())
-                        .directory(home.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        final String output =
-                new String(buildah.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, buildah.onExit().join().exitValue(), output);
+        Program.of(
+                        "",
+                        Program.require("buildah"),
+                        "--storage-driver=vfs",
+                        "--root=" + home.resolve("storage"),
+                        "--runroot=" + home.resolve("run"),
+                        "bud --isolation=chroot --tag=oci-archive:image.tar".split(" "),
+                        context)
+                .in(home)
+                .ok();
         return home.resolve("image.tar");
     }
 }

@@ -1,5 +1,7 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,9 +10,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.client.WorkerInfo;
 import io.berth.isolation.MicroVmGuest;
 import io.berth.isolation.MicroVmSettings;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.schemas.protocol.WorkerState;
-import io.berth.system.Said;
+import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Output;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,36 +31,36 @@ class MicroVmTenantTest {
 
     @Test
     void shouldRunTheTenantsFunctionInAGuestOrNotAtAll() throws IOException {
-        MicroVmCluster.assumeHost();
+        Guests.assumeHost();
         if (!MicroVmGuest.isBuilt(GUEST)) {
             MicroVmGuest.build(GUEST, List.of("python3"), null, line -> {});
         }
-        try (MicroVmCluster cluster = new MicroVmCluster(new LocalClusterContext())) {
-            cluster.berth(
+        try (TestCluster cluster = Guests.start(oneNode())) {
+            final Berth berth = cluster.berth();
+            berth.ok(
                     "functions create app --memory 128 --timeout 2m --code",
-                    MicroVmCluster.FILES.resolve("app.py"));
-            assertTrue(MicroVmCluster.sharesKernel(cluster.call("app")));
+                    Guests.FILES.resolve("app.py"));
+            assertTrue(Guests.sharesKernel(Guests.call(cluster, "app")));
 
-            final Said required = cluster.tryBerth("tenants set default --isolation microvm");
+            final Output required = berth.run("tenants set default --isolation microvm");
             assertTrue(
                     required.code() == 0 && required.err().contains("no active worker"),
                     required::toString);
-            final Said lifted =
-                    cluster.tryBerth(
+            final Output lifted =
+                    berth.run(
                             "tenants set default --isolation any --key",
-                            cluster.cell.cluster().directory().resolve("keys/front-end.key"));
+                            cluster.directory().resolve("keys/front-end.key"));
             assertTrue(lifted.code() != 0 && lifted.err().contains("operator"), lifted::toString);
-            cluster.berth("tenants set default --weight 2");
-            assertTrue(cluster.berth("tenants list").contains("microvm"));
-            cluster.cell.await(
-                    "the end of the warm sandbox", () -> worker(cluster).sandboxes() == 0);
-            final String refusal = cluster.send("app").body();
-            assertTrue(refusal.contains("tenant default requires micro-VMs"), refusal);
+            berth.ok("tenants set default --weight 2");
+            assertHas(berth.ok("tenants list"), "microvm");
+            cluster.await("the end of the warm sandbox", () -> worker(cluster).sandboxes() == 0);
+            final String refusal = Guests.send(cluster, "app").body();
+            assertHas(refusal, "tenant default requires micro-VMs");
 
-            cluster.restartWorkerWith(GUEST, 0);
-            final JsonNode result = cluster.call("app");
+            Guests.restartWorkerWith(cluster, GUEST, 0);
+            final JsonNode result = Guests.call(cluster, "app");
 
-            assertFalse(MicroVmCluster.sharesKernel(result));
+            assertFalse(Guests.sharesKernel(result));
             assertEquals("hello", result.get("text").asText());
             assertEquals(128, result.get("memoryMb").asInt());
             final WorkerInfo worker = worker(cluster);
@@ -66,8 +69,8 @@ class MicroVmTenantTest {
     }
 
     /** Uses a new session, because an idle one would expire during a boot. */
-    private static WorkerInfo worker(final MicroVmCluster cluster) {
-        return cluster.cell.newOperator().listWorkers().stream()
+    private static WorkerInfo worker(final TestCluster cluster) {
+        return cluster.newOperator().listWorkers().stream()
                 .filter(worker -> worker.state() == WorkerState.ACTIVE)
                 .findFirst()
                 .orElseThrow();

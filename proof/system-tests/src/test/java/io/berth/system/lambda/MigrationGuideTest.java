@@ -3,7 +3,7 @@ package io.berth.system.lambda;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.system.Guide;
-import io.berth.system.Installed;
+import io.berth.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a container, and the packages come from the repository's {@code node_modules}.
  */
 @Tag("long")
+@Tag("concurrent")
 @Timeout(400)
 class MigrationGuideTest {
     private static final Path MODULES = Guide.ROOT.resolve("node_modules");
@@ -34,8 +35,7 @@ class MigrationGuideTest {
 
     @Test
     void shouldPrintWhatThePageShows() throws Exception {
-        Installed.program("node");
-        Installed.program("curl");
+        Program.requireAll("node", "curl");
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/aws")), "awscli is not installed");
         final Path dynalite = MODULES.resolve(".bin/dynalite");
         assumeTrue(Files.exists(dynalite), "npm ci has not been run");

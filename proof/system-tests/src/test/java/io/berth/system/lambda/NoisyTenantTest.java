@@ -1,5 +1,6 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,12 +10,11 @@ import io.berth.client.FunctionSettings;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalFrontEnds;
 import io.berth.proof.harness.Harness;
-import io.berth.system.Said;
+import io.berth.system.TestCluster;
+import io.berth.testing.Zip;
 import io.berth.wire.Identity;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -27,8 +27,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,11 +56,9 @@ class NoisyTenantTest {
         final AccessKeys keys = AccessKeys.loadOrMake(directory.resolve(AccessKeys.FILE_NAME));
         final AccessKey quietKey = keys.add("default");
         final AccessKey noisyKey = keys.add("noisy");
-        try (LambdaCluster cell =
-                new LambdaCluster(
-                        new LocalClusterContext()
-                                .nodes(1)
-                                .workers(1)
+        try (TestCluster cluster =
+                TestCluster.of(
+                        oneNode()
                                 .workerMemoryMb(512)
                                 .frontEnds(1)
                                 .frontEndProperty(FrontEndSettings.DRAIN, "1s")
@@ -70,72 +66,55 @@ class NoisyTenantTest {
                                         FrontEndSettings.ACCESS_KEYS, keys.file().toString())
                                 .frontEndProperty(
                                         "berth.front.body.memory", BODY_MEMORY_MIB + "m"))) {
-            letFrontEndServeBoth(cell);
-            final LambdaClient quiet = client(cell, quietKey);
-            final LambdaClient noisy = client(cell, noisyKey);
+            letFrontEndServeBoth(cluster);
+            final LambdaClient quiet = client(cluster, quietKey);
+            final LambdaClient noisy = client(cluster, noisyKey);
             for (int i = 0; i < FUNCTIONS; i++) {
-                cell.operator().createFunction(FunctionSettings.defaults("noisy", "f" + i));
+                cluster.operator().createFunction(FunctionSettings.defaults("noisy", "f" + i));
             }
             deploy(quiet, "echo", "return event");
             deploy(noisy, "sleep", "__import__('time').sleep(event)");
             call(quiet, 1);
 
-            stallUploads(cell, noisyKey);
-            cell.await("the noisy tenant's memory to be used up", () -> isThrottled(noisy));
-            callDuringBurstAndListing(cell, quiet, noisy);
+            stallUploads(cluster, noisyKey);
+            cluster.await("the noisy tenant's memory to be used up", () -> isThrottled(noisy));
+            callDuringBurstAndListing(cluster, quiet, noisy);
 
             assertTrue(isThrottled(noisy), "the uploads did not last");
         }
     }
 
-    private static void letFrontEndServeBoth(final LambdaCluster cell) {
+    private static void letFrontEndServeBoth(final TestCluster cluster) {
         final Identity key =
                 Identity.load(
                         FrontEndSettings.load(
-                                        LocalFrontEnds.settingsIn(cell.cluster().directory()),
-                                        line -> {})
+                                        LocalFrontEnds.settingsIn(cluster.directory()), line -> {})
                                 .keyFile());
-        final Said said =
-                Said.run(
+        cluster.berth()
+                .ok(
                         "keys add front-end "
                                 + key.publicKey()
-                                + " --role owner --tenants default,noisy --dir",
-                        cell.cluster().directory().toString());
-        assertEquals(0, said.code(), said::toString);
+                                + " --role owner --tenants default,noisy");
         // The changed key has ended its session.
-        cell.frontEnd(0).stop(Harness.LIMIT);
-        cell.restartFrontEnds();
+        cluster.frontEnd(0).stop(Harness.LIMIT);
+        cluster.restartFrontEnds();
     }
 
-    private static LambdaClient client(final LambdaCluster cell, final AccessKey key) {
+    private static LambdaClient client(final TestCluster cluster, final AccessKey key) {
         final LambdaClientBuilder builder =
-                LambdaCluster.pointed(LambdaClient.builder(), cell.url(0), key);
+                TestCluster.pointed(LambdaClient.builder(), cluster.url(0), key);
         builder.overrideConfiguration(
                 builder.overrideConfiguration().toBuilder()
                         .retryStrategy(AwsRetryStrategy.doNotRetry())
                         .build());
-        return cell.own(builder.build());
+        return cluster.own(builder.build());
     }
 
-    private static void deploy(final LambdaClient client, final String name, final String statement)
-            throws IOException {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            zip.putNextEntry(new ZipEntry("app.py"));
-            zip.write(("def handler(event, context):\n    " + statement + "\n").getBytes(UTF_8));
-        }
-        client.createFunction(
-                function ->
-                        function.functionName(name)
-                                .timeout(60)
-                                .runtime("python3.11")
-                                .handler("app.handler")
-                                .role("arn:aws:iam::000000000000:role/any")
-                                .code(
-                                        code ->
-                                                code.zipFile(
-                                                        SdkBytes.fromByteArray(
-                                                                bytes.toByteArray()))));
+    private static void deploy(
+            final LambdaClient client, final String name, final String statement) {
+        final Zip zip = Zip.of("app.py", "def handler(event, context):\n    " + statement + "\n");
+        final SdkBytes code = SdkBytes.fromByteArray(zip.bytes());
+        client.createFunction(ClientScripts.function(name, "python3.11", "app", code).build());
     }
 
     private static void call(final LambdaClient client, final int calls) {
@@ -149,15 +128,15 @@ class NoisyTenantTest {
     }
 
     /** Each upload lacks its last byte. Its signature would be checked only after that. */
-    private static void stallUploads(final LambdaCluster cell, final AccessKey key)
+    private static void stallUploads(final TestCluster cluster, final AccessKey key)
             throws IOException {
-        final URI url = URI.create(cell.url(0));
+        final URI url = URI.create(cluster.url(0));
         final int length = 1 << 20;
         final String head =
                 "POST /2015-03-31/functions HTTP/1.1\r\nContent-Length: %s\r\nAuthorization: AWS4-HMAC-SHA256 Credential=%s/20260101/local/lambda/aws4_request, SignedHeaders=host, Signature=0\r\n\r\n"
                         .formatted(length, key.id());
         for (int i = 0; i < BODY_MEMORY_MIB; i++) {
-            cell.own(new Socket(url.getHost(), url.getPort()))
+            cluster.own(new Socket(url.getHost(), url.getPort()))
                     .getOutputStream()
                     .write((head + " ".repeat(length - 1)).getBytes(UTF_8));
         }
@@ -184,12 +163,12 @@ class NoisyTenantTest {
     }
 
     /** The worker has memory for four sandboxes, and the quiet tenant keeps one of them. */
-    private static boolean isWorkerFull(final LambdaCluster cell) {
-        return cell.operator().describeFunction("noisy", "sleep").busy() >= 3;
+    private static boolean isWorkerFull(final TestCluster cluster) {
+        return cluster.operator().describeFunction("noisy", "sleep").busy() >= 3;
     }
 
     private static void callDuringBurstAndListing(
-            final LambdaCluster cell, final LambdaClient quiet, final LambdaClient noisy)
+            final TestCluster cluster, final LambdaClient quiet, final LambdaClient noisy)
             throws Exception {
         final ExecutorService threads = Executors.newFixedThreadPool(LISTERS + BURSTERS);
         final AtomicBoolean isNoisy = new AtomicBoolean(true);
@@ -214,18 +193,18 @@ class NoisyTenantTest {
             for (int i = 0; i < BURSTERS; i++) {
                 threads.execute(burster);
             }
-            cell.await(
+            cluster.await(
                     "the burst to fill the worker",
                     () -> {
                         call(quiet, 1);
-                        return isWorkerFull(cell);
+                        return isWorkerFull(cluster);
                     });
             for (int i = 0; i < LISTERS; i++) {
                 listers.add(threads.submit(lister));
             }
 
             call(quiet, 24);
-            assertTrue(isWorkerFull(cell), "the burst did not last");
+            assertTrue(isWorkerFull(cluster), "the burst did not last");
             assertEquals(1, quiet.listFunctions().functions().size());
             isNoisy.set(false);
             for (final Future<?> one : listers) {

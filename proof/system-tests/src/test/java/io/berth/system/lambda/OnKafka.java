@@ -1,15 +1,16 @@
 package io.berth.system.lambda;
 
-import static io.berth.system.lambda.SourceCluster.TENANT;
+import static io.berth.system.lambda.Sources.TENANT;
 
 import io.berth.proof.harness.Harness;
+import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.agrona.CloseHelper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -17,8 +18,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives a test class a real Kafka, and a cluster that has it as a broker. */
@@ -26,25 +25,27 @@ abstract class OnKafka {
     @TempDir static Path home;
 
     static BrokerProcess broker;
-    static SourceCluster cluster;
+    static TestCluster cluster;
+    static Berth berth;
+    static Sources sources;
     static Admin admin;
     static KafkaProducer<String, String> producer;
 
-    @BeforeAll
-    static void start() throws Exception {
-        broker = BrokerProcess.kafka(home);
+    /** Starts a Kafka, which stops when the cluster is closed. */
+    static void useKafkaWith(final TestCluster started) throws Exception {
+        cluster = started;
+        berth = cluster.berth();
+        sources = new Sources(cluster, home);
+        broker = cluster.own(BrokerProcess.kafka(home));
         broker.start();
-        cluster = new SourceCluster();
         logIn(BrokerProcess.PASSWORD);
         broker.awaitListening();
         final Map<String, Object> settings = clientSettings(Map.of());
-        admin = Admin.create(settings);
-        producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.closeAll(producer, admin, cluster, broker);
+        admin = cluster.own(Admin.create(settings));
+        producer =
+                cluster.own(
+                        new KafkaProducer<>(
+                                settings, new StringSerializer(), new StringSerializer()));
     }
 
     static void logIn(final String password) throws IOException {
@@ -54,7 +55,7 @@ abstract class OnKafka {
                         BrokerProcess.login(password).entrySet().stream()
                                 .map(Map.Entry::toString)
                                 .toList());
-        cluster.berth(
+        berth.ok(
                 "brokers add kafka --connect-timeout 60s --kafka "
                         + broker.address()
                         + " --secrets",
@@ -64,7 +65,7 @@ abstract class OnKafka {
     /** Creates a function, and a topic and a consumer group of the same name. */
     static void create(final String name, final int partitions, final String... script)
             throws Exception {
-        cluster.create(name, script);
+        sources.create(name, script);
         admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();
     }
 
@@ -74,7 +75,7 @@ abstract class OnKafka {
 
     static String map(
             final String server, final String name, final String position, final String more) {
-        return cluster.map(
+        return sources.map(
                 "{'FunctionName':'%1$s','Topics':['%1$s'],'SelfManagedKafkaEventSourceConfig':{'ConsumerGroupId':'%1$s'},'StartingPosition':'%2$s','SelfManagedEventSource':{'Endpoints':{'KAFKA_BOOTSTRAP_SERVERS':['%3$s']}}%4$s}"
                         .formatted(name, position, server, more));
     }
@@ -94,9 +95,9 @@ abstract class OnKafka {
     }
 
     static void awaitCommitted(final String group, final long records) {
-        cluster.cell.await(
+        cluster.await(
                 Harness.LIMIT,
-                () -> records + " committed records, " + cluster.store.sources().mappings(TENANT),
+                () -> records + " committed records, " + cluster.store().sources().mappings(TENANT),
                 () ->
                         admin
                                         .listConsumerGroupOffsets(group)
@@ -112,7 +113,7 @@ abstract class OnKafka {
     }
 
     static List<String> offsets(final String function) {
-        return cluster.events(function).stream()
+        return sources.events(function).stream()
                 .map(event -> String.join(" ", event.findValuesAsText("offset")))
                 .toList();
     }

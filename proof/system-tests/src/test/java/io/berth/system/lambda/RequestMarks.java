@@ -1,13 +1,6 @@
 package io.berth.system.lambda;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Base64;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import io.berth.testing.Zip;
 
 /** Replaces the marks in the requests of {@link ControlPlaneTest}. */
 final class RequestMarks {
@@ -49,13 +42,6 @@ final class RequestMarks {
     }
 
     private static String zip(final String source) {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            zip.putNextEntry(new ZipEntry("index.py"));
-            zip.write(source.getBytes(UTF_8));
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
-        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+        return Zip.of("index.py", source).base64();
     }
 }

@@ -1,5 +1,7 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.read;
+import static io.berth.system.TestCluster.threeNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,17 +9,12 @@ import io.berth.client.FunctionSettings;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
 import io.berth.history.HistoryReport;
-import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.proof.harness.FunctionJar;
 import io.berth.proof.harness.Harness;
-import io.berth.schemas.protocol.SandboxKind;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import io.berth.system.TestCluster;
+import io.berth.testing.Http;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +49,7 @@ import software.amazon.awssdk.services.lambda.model.LambdaException;
 
 /** The Java SDK, with its own time limits and retries, against front ends behind HAProxy. */
 @Tag("long")
-@Tag("waiting")
+@Tag("concurrent")
 @Timeout(600)
 class SdkRepeatsTest {
     private static final int CALLERS = 8;
@@ -61,8 +59,6 @@ class SdkRepeatsTest {
             "/2021-11-15/functions/slow/response-streaming-invocations";
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** By call; 0: no answer came. */
     private final Map<String, Integer> statuses = new ConcurrentHashMap<>();
@@ -70,32 +66,30 @@ class SdkRepeatsTest {
     private final AtomicInteger served = new AtomicInteger();
     private volatile boolean isOver;
     @TempDir private Path directory;
-    private LambdaCluster cell;
+    private TestCluster cluster;
     private Path notes;
 
     @AfterEach
     void stop() {
         isOver = true;
         threads.shutdownNow();
-        CloseHelper.close(cell);
+        CloseHelper.close(cluster);
     }
 
     @Test
     void shouldRunEachRequestOnceWhoeverTimesOutOrDies() throws Exception {
         HaProxy.program();
         notes = Files.createFile(directory.resolve("runs"));
-        cell =
-                new LambdaCluster(
-                        new LocalClusterContext().nodes(3).workers(2).frontEnds(2).records(true));
+        cluster = TestCluster.of(threeNodes().workers(2).frontEnds(2).records(true));
         create("slow", FunctionSettings.NONE_RESERVED);
         create("quick", RESERVED);
-        final HaProxy proxy = cell.own(new HaProxy(directory, cell.url(0), cell.url(1)));
-        cell.await("HAProxy", proxy::listens);
+        final HaProxy proxy = cluster.own(new HaProxy(directory, cluster.url(0), cluster.url(1)));
+        cluster.await("HAProxy", proxy::listens);
 
         repeatByHand();
         outlastTimeoutAndFrontEnd();
         repeatABookedCall();
-        killUnderLoad(cell.sdk(proxy.url()));
+        killUnderLoad(cluster.sdk(proxy.url(), TestCluster.ANY_KEY));
 
         final List<String> runs = runs();
         final Set<String> ran = new HashSet<>(runs);
@@ -109,20 +103,19 @@ class SdkRepeatsTest {
                 });
         final HistoryReport report =
                 HistoryChecker.check(
-                        cell.cluster().history().recorded(false), CheckerSettings.lenient());
+                        cluster.local().history().recorded(false), CheckerSettings.lenient());
         assertTrue(report.holds(), report::complaint);
         assertTrue(report.runs() >= runs.size(), report::toString);
     }
 
     private void create(final String name, final long reserved) {
-        final String code =
-                FunctionJar.write(directory.resolve(name + ".jar"), NotingFunction.class);
-        cell.createFunction(
+        final Consumer<FunctionSettings.Draft> code =
+                FunctionJar.asCode(directory.resolve(name + ".jar"), NotingFunction.class);
+        cluster.createFunction(
                 FunctionSettings.defaults("default", name)
                         .with(
                                 draft -> {
-                                    draft.kind = SandboxKind.HANDLER;
-                                    draft.code = code;
+                                    code.accept(draft);
                                     draft.timeoutNs =
                                             TimeUnit.SECONDS.toNanos(
                                                     reserved == RESERVED ? 10 : 60);
@@ -145,22 +138,22 @@ class SdkRepeatsTest {
 
     /** 40 s are more than the SDK waits for an answer, and more than a dead client's grace. */
     private void outlastTimeoutAndFrontEnd() throws Exception {
-        final LambdaClient sdk = cell.sdk(cell.url(1));
+        final LambdaClient sdk = cluster.sdk(1);
         final Future<Integer> patient = threads.submit(() -> call(sdk, "slow", "patient", 40_000));
         attempt(0, INVOKE, "orphan", 1, 40_000);
-        cell.await("both runs", () -> runs().containsAll(List.of("patient", "orphan")));
-        cell.strike(Signal.KILL, cell.frontEnd(0));
+        cluster.await("both runs", () -> runs().containsAll(List.of("patient", "orphan")));
+        cluster.strike(Signal.KILL, cluster.frontEnd(0));
         assertEquals(
                 payload("orphan", 40_000), attempt(1, INVOKE, "orphan", 2, 40_000).get().body());
         assertEquals(200, patient.get());
         assertEquals(5, runs().size());
-        cell.restartFrontEnds();
+        cluster.restartFrontEnds();
     }
 
     /** The calls of one booking share an id, and the log knows of none but the first. */
     private void repeatABookedCall() {
         final Set<String> ids = new HashSet<>();
-        cell.await(
+        cluster.await(
                 "a booked call",
                 () -> IntStream.range(0, 20).anyMatch(i -> !ids.add(callOfSlow())));
         final List<String> before = runs();
@@ -190,17 +183,17 @@ class SdkRepeatsTest {
                             }));
         }
         awaitServed(callers);
-        cell.strike(Signal.KILL, cell.frontEnd(1));
+        cluster.strike(Signal.KILL, cluster.frontEnd(1));
         awaitServed(callers);
-        cell.restartFrontEnds();
-        cell.strike(Signal.KILL, cell.cluster().node(cell.cluster().awaitLeader(Harness.LIMIT)));
+        cluster.restartFrontEnds();
+        cluster.strike(Signal.KILL, cluster.node(cluster.local().awaitLeader(Harness.LIMIT)));
         awaitServed(callers);
         // Together, so that there are repeats whose first attempt nobody can tell of.
         final LocalProcess busiest =
                 Collections.max(
-                        cell.cluster().workers(),
-                        Comparator.comparingInt(one -> cell.worker(one).busy()));
-        cell.strike(Signal.KILL, List.of(busiest, cell.frontEnd(0)));
+                        cluster.local().workers(),
+                        Comparator.comparingInt(one -> cluster.worker(one).busy()));
+        cluster.strike(Signal.KILL, List.of(busiest, cluster.frontEnd(0)));
         awaitServed(callers);
         isOver = true;
         for (final Future<?> caller : callers) {
@@ -210,7 +203,7 @@ class SdkRepeatsTest {
 
     private void awaitServed(final List<Future<?>> callers) {
         final int wanted = served.get() + 200;
-        cell.await(
+        cluster.await(
                 "results",
                 () -> served.get() >= wanted || callers.stream().anyMatch(Future::isDone));
     }
@@ -239,13 +232,10 @@ class SdkRepeatsTest {
             final String name,
             final int number,
             final int ms) {
-        return http.sendAsync(
-                HttpRequest.newBuilder(URI.create(cell.url(frontEnd) + path))
-                        .header("amz-sdk-invocation-id", name)
-                        .header("amz-sdk-request", "attempt=" + number + "; max=3")
-                        .POST(HttpRequest.BodyPublishers.ofString(payload(name, ms)))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+        return Http.post(cluster.url(frontEnd) + path, payload(name, ms))
+                .header("amz-sdk-invocation-id", name)
+                .header("amz-sdk-request", "attempt=" + number + "; max=3")
+                .sendAsync();
     }
 
     private String payload(final String name, final int ms) {
@@ -253,10 +243,6 @@ class SdkRepeatsTest {
     }
 
     private List<String> runs() {
-        try {
-            return Files.readAllLines(notes);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return read(notes).lines().toList();
     }
 }

@@ -1,11 +1,14 @@
 package io.berth.system.lambda;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.parse;
+import static io.berth.system.lambda.ClientScripts.filesWith;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,8 +19,9 @@ import io.berth.control.SecretSource;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalMasterKey;
 import io.berth.ops.local.NodeFiles;
-import io.berth.system.Installed;
-import io.berth.system.Said;
+import io.berth.system.Callers;
+import io.berth.system.TestCluster;
+import io.berth.testing.Program;
 import io.berth.wire.Identity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,12 +30,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -63,34 +63,23 @@ class SecretsTest {
             "exports.handler = async () => { await new Promise(r => setTimeout(r, 50)); return [...process.env.V].reverse().join(''); };";
 
     @TempDir private static Path home;
-    private static SourceCluster cluster;
+    @AutoClose private static TestCluster cluster;
+
     private static LocalCluster local;
     private static Path python;
 
     @BeforeAll
     static void start() throws IOException {
-        Installed.program("python3");
-        Installed.program("node");
+        Program.requireAll("python3", "node");
         python = Files.writeString(home.resolve("app.py"), PYTHON);
-        cluster = new SourceCluster();
-        local = cluster.cell.cluster();
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.close(cluster);
+        cluster = TestCluster.of(oneNode().frontEnds(1).eventMembers(1));
+        local = cluster.local();
     }
 
     /** Returns all that a command prints, which never has a value. */
     private static String berth(final int code, final String words, final Object... more) {
-        final Said said =
-                Said.run(
-                        words,
-                        Stream.concat(Stream.of(more), Stream.of("--dir", local.directory()))
-                                .toArray());
-        assertEquals(code, said.code(), said::toString);
-        final String text = said.out() + said.err();
-        assertFalse(text.contains(MARK), text);
+        final String text = cluster.berth().expect(code, words, more).text();
+        assertLacks(text, MARK);
         return text;
     }
 
@@ -105,15 +94,10 @@ class SecretsTest {
     /** Returns the function's variable, or else the error. */
     private static String call(final String function) {
         final JsonNode result =
-                SourceCluster.parse(
-                        cluster.send("POST", FUNCTIONS + function + "/invocations", "{}").body());
+                parse(cluster.send("POST", FUNCTIONS + function + "/invocations", "{}").body());
         return result.isTextual()
                 ? new StringBuilder(result.asText()).reverse().toString()
                 : result.toString();
-    }
-
-    private static void assertHas(final String text, final String part) {
-        assertTrue(text.contains(part), text);
     }
 
     @Test
@@ -127,28 +111,14 @@ class SecretsTest {
                 Files.writeString(home.resolve("index.js"), NODE));
         final List<String> names = List.of("snake", "snake:1", "shared", "shared");
         names.forEach(name -> assertEquals(MARK + 0, call(name)));
-        final AtomicBoolean isOver = new AtomicBoolean();
-        final List<CompletableFuture<Void>> callers =
-                names.stream()
-                        .map(
-                                name ->
-                                        CompletableFuture.runAsync(
-                                                () -> {
-                                                    while (!isOver.get()) {
-                                                        assertHas(call(name), MARK);
-                                                    }
-                                                },
-                                                task -> new Thread(task).start()))
-                        .toList();
-        try {
+        final List<Runnable> calls =
+                names.stream().<Runnable>map(name -> () -> assertHas(call(name), MARK)).toList();
+        try (Callers load = new Callers(0, calls)) {
             for (final String value : List.of(MARK + " 'ü\" $x\n\\\n", MARK + "x".repeat(65_000))) {
                 set("/shop/token", value);
                 names.forEach(name -> assertEquals(value, call(name)));
             }
-        } finally {
-            isOver.set(true);
         }
-        callers.forEach(CompletableFuture::join);
         assertHas(berth(0, "secrets list"), "shared, snake, snake:1");
         assertHas(berth(0, "audit"), "set-secret:/shop/token");
     }
@@ -164,8 +134,7 @@ class SecretsTest {
         final String path = FUNCTIONS + "kept/configuration";
         final ObjectNode variables =
                 (ObjectNode)
-                        SourceCluster.parse(cluster.send("GET", path, "").body())
-                                .at("/Environment/Variables");
+                        parse(cluster.send("GET", path, "").body()).at("/Environment/Variables");
         assertEquals("{{berth-secret:kept}}", variables.get("V").asText());
         assertEquals(
                 200,
@@ -247,8 +216,7 @@ class SecretsTest {
                 });
         sqs.start();
         try {
-            cluster.cell.await(
-                    "feature level 4", () -> cluster.store.sources().level("default") >= 4);
+            cluster.await("feature level 4", () -> cluster.store().sources().level("default") >= 4);
             berth(
                     0,
                     "brokers add jobs --sqs http://127.0.0.1:"
@@ -257,14 +225,15 @@ class SecretsTest {
                     file("aws_access_key_id=" + MARK + "\naws_secret_access_key=" + MARK));
             final Path key = LocalMasterKey.find(local).orElseThrow();
             final Path moved = Files.move(key, home.resolve("moved.key"));
-            cluster.create("reader");
+            final Sources sources = new Sources(cluster, home);
+            sources.create("reader");
             final String mapping =
-                    cluster.map(
+                    sources.map(
                             "{'FunctionName':'reader','EventSourceArn':'arn:aws:sqs:us-east-1:000000000000:jobs'}");
-            cluster.awaitState(mapping, "The login of broker jobs cannot be decrypted");
+            sources.awaitState(mapping, "The login of broker jobs cannot be decrypted");
             assertEquals(List.of(), logins);
             Files.move(moved, key);
-            cluster.cell.await("a request of the poller", () -> !logins.isEmpty());
+            cluster.await("a request of the poller", () -> !logins.isEmpty());
             assertHas(logins.get(0), "Credential=" + MARK);
             cluster.send("DELETE", mapping, "");
         } finally {
@@ -317,13 +286,5 @@ class SecretsTest {
         berth(0, "cluster restore --settle 0ms --from", backups.resolve("running"));
         local.frontEnds().awaitReady();
         assertEquals(MARK, call("last"));
-    }
-
-    /** Uses grep, which skips the holes of the sandboxes' disk images and the files that vanish. */
-    private static List<String> filesWith(final String text, final Path directory)
-            throws IOException {
-        final Process grep =
-                new ProcessBuilder("grep", "-rlsF", text, directory.toString()).start();
-        return new String(grep.getInputStream().readAllBytes(), UTF_8).lines().toList();
     }
 }

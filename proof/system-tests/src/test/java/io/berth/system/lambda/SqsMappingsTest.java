@@ -1,7 +1,11 @@
 package io.berth.system.lambda;
 
-import static io.berth.system.lambda.SourceCluster.MAPPINGS;
-import static io.berth.system.lambda.SourceCluster.TENANT;
+import static io.berth.system.TestCluster.awaitOutput;
+import static io.berth.system.TestCluster.parse;
+import static io.berth.system.lambda.Sources.MAPPINGS;
+import static io.berth.system.lambda.Sources.TENANT;
+import static io.berth.testing.Texts.assertHas;
+import static io.berth.testing.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -14,6 +18,9 @@ import io.berth.events.MappingInfo;
 import io.berth.events.sources.SqsClients;
 import io.berth.json.Json;
 import io.berth.metrics.HttpServers;
+import io.berth.system.SharedCluster;
+import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
 import io.berth.testing.ReferenceData;
 import io.berth.wire.TraceHeader;
 import java.io.IOException;
@@ -27,15 +34,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.CreateFunctionRequest;
 import software.amazon.awssdk.services.lambda.model.Filter;
 import software.amazon.awssdk.services.lambda.model.InvokeRequest;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -47,6 +54,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 @Tag("long")
 @Tag("concurrent")
 @Timeout(180)
+@ExtendWith(SharedCluster.class)
 class SqsMappingsTest {
     private static final String ARN = "arn:aws:sqs:us-east-1:000000000000:";
     private static final String TESTS = "tests/aws/services/lambda_/";
@@ -54,22 +62,21 @@ class SqsMappingsTest {
     @TempDir static Path home;
 
     private static BrokerProcess broker;
-    private static SourceCluster cluster;
+    private static TestCluster cluster;
+    private static Berth berth;
+    private static Sources sources;
     private static SqsClient sqs;
 
     @BeforeAll
-    static void start() throws IOException {
-        broker = BrokerProcess.sqs(home);
+    static void start(final TestCluster shared) throws IOException {
+        cluster = shared;
+        berth = cluster.berth();
+        sources = new Sources(cluster, home);
+        broker = cluster.own(BrokerProcess.sqs(home));
         broker.start();
-        cluster = new SourceCluster();
-        cluster.berth("brokers add queues --connect-timeout 60s --sqs http://" + broker.address());
-        sqs = SqsClients.of(cluster.store.sources().brokers(TENANT).get(0));
+        berth.ok("brokers add queues --connect-timeout 60s --sqs http://" + broker.address());
+        sqs = cluster.own(SqsClients.of(cluster.store().sources().brokers(TENANT).get(0)));
         broker.awaitListening();
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.closeAll(sqs, cluster, broker);
     }
 
     private static String queue(final String name) {
@@ -110,7 +117,7 @@ class SqsMappingsTest {
     }
 
     private static void awaitEmpty(final String url) {
-        cluster.cell.await(
+        cluster.await(
                 "an empty queue",
                 () ->
                         sqs
@@ -132,21 +139,21 @@ class SqsMappingsTest {
     void shouldDeliverAgainOnlyWhatHasFailed() throws IOException {
         final String url = queue("partial");
         send(url, "a", "b", "c");
-        cluster.create(
+        sources.create(
                 "partial",
                 "fail",
                 "{\"batchItemFailures\":[{\"itemIdentifier\":\"unknown\"}]}",
                 "{\"batchItemFailures\":[{\"itemIdentifier\":\"$2\"}]}");
-        cluster.map(
+        sources.map(
                 mapping(
                         "partial",
                         "partial",
                         ",'BatchSize':3,'MaximumBatchingWindowInSeconds':2,'FunctionResponseTypes':['ReportBatchItemFailures']"));
-        final List<JsonNode> events = cluster.awaitEvents("partial", 4);
+        final List<JsonNode> events = sources.awaitEvents("partial", 4);
         awaitEmpty(url);
         assertEquals(
                 List.of(3, 3, 3, 1),
-                cluster.events("partial").stream()
+                sources.events("partial").stream()
                         .map(event -> event.get("Records").size())
                         .toList());
         assertEquals(events.get(2).at("/Records/1/body"), events.get(3).at("/Records/0/body"));
@@ -156,14 +163,14 @@ class SqsMappingsTest {
     void shouldKeepTheOrderOfAGroupAfterAFailure() throws IOException {
         final String url = queue("ordered.fifo");
         send(url, "a1", "a2", "a3");
-        cluster.create("ordered", "{\"batchItemFailures\":[{\"itemIdentifier\":\"$2\"}]}");
-        cluster.map(
+        sources.create("ordered", "{\"batchItemFailures\":[{\"itemIdentifier\":\"$2\"}]}");
+        sources.map(
                 mapping(
                         "ordered",
                         "ordered.fifo",
                         ",'FunctionResponseTypes':['ReportBatchItemFailures']"));
         awaitEmpty(url);
-        assertEquals(List.of("a1 a2 a3", "a2 a3"), bodies(cluster.events("ordered")));
+        assertEquals(List.of("a1 a2 a3", "a2 a3"), bodies(sources.events("ordered")));
     }
 
     @Test
@@ -171,10 +178,10 @@ class SqsMappingsTest {
             throws IOException {
         final String url = queue("slow");
         send(url, "a", "b", "c");
-        cluster.create("slow", "wait", "wait");
-        cluster.map(
+        sources.create("slow", "wait", "wait");
+        sources.map(
                 mapping("slow", "slow", ",'BatchSize':1,'ScalingConfig':{'MaximumConcurrency':2}"));
-        cluster.awaitEvents("slow", 2);
+        sources.awaitEvents("slow", 2);
         // Only the third can be received, although this outlasts the queue's visibility timeout.
         assertEquals(
                 1,
@@ -188,17 +195,17 @@ class SqsMappingsTest {
         assertEquals(
                 List.of(),
                 sqs.receiveMessage(request -> request.queueUrl(url).waitTimeSeconds(3)).messages());
-        Files.createFile(cluster.file("slow", "go"));
+        Files.createFile(sources.file("slow", "go"));
         awaitEmpty(url);
         assertEquals(
-                List.of("a", "b", "c"), bodies(cluster.events("slow")).stream().sorted().toList());
+                List.of("a", "b", "c"), bodies(sources.events("slow")).stream().sorted().toList());
     }
 
     @Test
     void shouldShowABrokerThatRefusesTheLoginOrIsDownAndRetry() throws IOException {
         final String url = queue("retried");
         send(url, "a");
-        cluster.create("retried");
+        sources.create("retried");
         final HttpServer refusing = HttpServers.bind(new InetSocketAddress("127.0.0.1", 0));
         try {
             refusing.createContext(
@@ -208,21 +215,21 @@ class SqsMappingsTest {
                         exchange.close();
                     });
             refusing.start();
-            cluster.berth(
+            berth.ok(
                     "brokers add other --region eu-west-1 --sqs http://127.0.0.1:"
                             + refusing.getAddress().getPort());
             final String mapping =
-                    cluster.map(
+                    sources.map(
                             mapping("retried", "retried", "").replace("us-east-1", "eu-west-1"));
-            cluster.awaitState(mapping, "PROBLEM: Broker other: It refuses the login (HTTP 403");
+            sources.awaitState(mapping, "PROBLEM: Broker other: It refuses the login (HTTP 403");
             refusing.stop(0);
-            cluster.awaitState(mapping, "PROBLEM: Broker other: It cannot be reached");
-            cluster.berth("brokers add other --region eu-west-1 --sqs http://" + broker.address());
-            assertEquals(List.of("a"), bodies(cluster.awaitEvents("retried", 1)));
+            sources.awaitState(mapping, "PROBLEM: Broker other: It cannot be reached");
+            berth.ok("brokers add other --region eu-west-1 --sqs http://" + broker.address());
+            assertEquals(List.of("a"), bodies(sources.awaitEvents("retried", 1)));
             assertEquals(202, cluster.send("DELETE", mapping, "").statusCode());
         } finally {
             refusing.stop(0);
-            cluster.berth("brokers remove other");
+            berth.ok("brokers remove other");
         }
     }
 
@@ -230,22 +237,13 @@ class SqsMappingsTest {
     void shouldSendDeadLettersAndDestinationRecordsToQueues() throws IOException {
         final String letters = queue("letters");
         final String records = queue("records");
-        final LambdaClient sdk = cluster.cell.sdk(cluster.cell.url(0));
-        final SdkBytes code = ClientScripts.zipFunctions(home);
-        assertEquals(
-                ARN + "letters",
-                sdk.createFunction(
-                                function ->
-                                        function.functionName("dead")
-                                                .runtime("python3.11")
-                                                .handler("function.handler")
-                                                .timeout(60)
-                                                .role("arn:aws:iam::000000000000:role/any")
-                                                .code(from -> from.zipFile(code))
-                                                .deadLetterConfig(
-                                                        queue -> queue.targetArn(ARN + "letters")))
-                        .deadLetterConfig()
-                        .targetArn());
+        final LambdaClient sdk = cluster.sdk(0);
+        final CreateFunctionRequest dead =
+                ClientScripts.function(
+                                "dead", "python3.11", "function", ClientScripts.zipFunctions(home))
+                        .deadLetterConfig(queue -> queue.targetArn(ARN + "letters"))
+                        .build();
+        assertEquals(ARN + "letters", sdk.createFunction(dead).deadLetterConfig().targetArn());
         sdk.putFunctionEventInvokeConfig(
                 put ->
                         put.functionName("dead")
@@ -255,7 +253,7 @@ class SqsMappingsTest {
                                                 config.onFailure(
                                                         to -> to.destination(ARN + "records"))));
         // A crash between the steps of a change would leave such an outdated copy in the store.
-        cluster.store.copyDeadLetter(TENANT, "dead", ARN + "records");
+        cluster.store().copyDeadLetter(TENANT, "dead", ARN + "records");
         final String payload = "{\"fail\": \"boom\"}";
         final String id = invokeAsync(sdk, "dead", payload);
         final Message letter = awaitMessage(letters);
@@ -278,13 +276,11 @@ class SqsMappingsTest {
                                                         + ' '
                                                         + entry.getValue().stringValue())));
         assertEquals(
-                SourceCluster.parse(
+                parse(
                         "{\"requestId\":\"%s\",\"functionArn\":\"arn:aws:lambda:us-east-1:000000000000:function:dead:$LATEST\",\"condition\":\"RetriesExhausted\",\"approximateInvokeCount\":1}"
                                 .formatted(id)),
-                SourceCluster.parse(awaitMessage(records).body()).get("requestContext"));
-        cluster.cell.await(
-                "the letter to be listed as sent",
-                () -> cluster.berth("events list @letters").contains("Success"));
+                parse(awaitMessage(records).body()).get("requestContext"));
+        awaitOutput(berth, "events list @letters", "Success");
         assertNull(
                 sdk.updateFunctionConfiguration(
                                 update -> update.functionName("dead").deadLetterConfig(queue -> {}))
@@ -316,27 +312,26 @@ class SqsMappingsTest {
                 """;
         final Path template =
                 Files.writeString(home.resolve("template.yaml"), plain + queues.formatted(ARN));
-        cluster.berth("deploy --name queues", template);
-        assertTrue(cluster.berth("deploy --name queues", template).contains("Nothing changed"));
+        berth.ok("deploy --name queues", template);
+        assertHas(berth.ok("deploy --name queues", template), "Nothing changed");
         send(orders, "a");
         awaitEmpty(orders);
-        cluster.berth("invoke consumer {} --async");
+        berth.ok("invoke consumer {} --async");
         assertEquals("{}", awaitMessage(failed).body());
         final String shown = cluster.send("GET", "/page/triggers", "").body();
-        assertTrue(shown.contains("\"consumer\",\"kind\":\"SQS\",\"source\":\"orders\""), shown);
+        assertHas(shown, "\"consumer\",\"kind\":\"SQS\",\"source\":\"orders\"");
 
-        final String plan =
-                cluster.berth("deploy --name queues", Files.writeString(template, plain));
+        final String plan = berth.ok("deploy --name queues", Files.writeString(template, plain));
         assertTrue(
                 plan.matches("(?s).*delete +mapping.*delete +dead-letter queue consumer.*"), plan);
         assertEquals(
                 plan.indexOf("dead-letter queue"), plan.lastIndexOf("dead-letter queue"), plan);
-        assertFalse(cluster.berth("functions describe consumer").contains("failed-orders"));
-        assertFalse(cluster.berth("mappings list").contains("consumer"));
+        assertLacks(berth.ok("functions describe consumer"), "failed-orders");
+        assertLacks(berth.ok("mappings list"), "consumer");
     }
 
     private static Mapping storedFor(final String function) {
-        return cluster.store.sources().mappings(TENANT).stream()
+        return cluster.store().sources().mappings(TENANT).stream()
                 .map(MappingInfo::mapping)
                 .filter(one -> one.target().function().equals(function))
                 .findFirst()
@@ -352,8 +347,8 @@ class SqsMappingsTest {
         final String url = queue("filtered");
         final Filter filter = Filter.builder().pattern("{\"body\":[{\"prefix\":\"a\"}]}").build();
         send(url, "a1", "b1");
-        cluster.create("filtered");
-        final LambdaClient sdk = cluster.cell.sdk(cluster.cell.url(0));
+        sources.create("filtered");
+        final LambdaClient sdk = cluster.sdk(0);
         final String id =
                 sdk.createEventSourceMapping(
                                 create ->
@@ -363,7 +358,7 @@ class SqsMappingsTest {
                         .uuid();
         final String path = MAPPINGS + '/' + id;
         awaitEmpty(url);
-        cluster.store.sources().updateMapping(asRelease03SendsIt(storedFor("filtered")));
+        cluster.store().sources().updateMapping(asRelease03SendsIt(storedFor("filtered")));
         for (final String invalid :
                 List.of(
                         "{'Filters':[{'Pattern':'null'}]}",
@@ -377,14 +372,12 @@ class SqsMappingsTest {
                 List.of(filter),
                 sdk.updateEventSourceMapping(update -> update.uuid(id)).filterCriteria().filters());
 
-        cluster.berth("mappings update", id, "--filter", "{\"body\":[\"b2\",\"c\"]}");
-        cluster.cell.await(
-                "the new poller",
-                () -> cluster.berth("mappings show", id).contains("No records processed"));
+        berth.ok("mappings update", id, "--filter", "{\"body\":[\"b2\",\"c\"]}");
+        awaitOutput(berth, "mappings show " + id, "No records processed");
         send(url, "b2", "d2");
         awaitEmpty(url);
-        assertEquals(List.of("a1", "b2"), bodies(cluster.events("filtered")));
-        cluster.berth("mappings update", id, "--filter", "");
+        assertEquals(List.of("a1", "b2"), bodies(sources.events("filtered")));
+        berth.ok("mappings update", id, "--filter", "");
         assertNull(sdk.getEventSourceMapping(get -> get.uuid(id)).filterCriteria());
     }
 
@@ -398,13 +391,13 @@ class SqsMappingsTest {
                                 .messageBody("a")
                                 .overrideConfiguration(
                                         http -> http.putHeader("X-Amzn-Trace-Id", trace)));
-        cluster.create("looping");
-        cluster.awaitState(
-                cluster.map(mapping("looping", "looping", "")),
+        sources.create("looping");
+        sources.awaitState(
+                sources.map(mapping("looping", "looping", "")),
                 "PROBLEM: A recursive loop was stopped");
-        assertEquals(List.of(), cluster.events("looping"));
-        cluster.berth("functions recursion looping allow");
-        assertEquals(List.of("a"), bodies(cluster.awaitEvents("looping", 1)));
+        assertEquals(List.of(), sources.events("looping"));
+        berth.ok("functions recursion looping allow");
+        assertEquals(List.of("a"), bodies(sources.awaitEvents("looping", 1)));
     }
 
     @Test
@@ -424,14 +417,14 @@ class SqsMappingsTest {
               Events: {In: {Type: SQS, Properties: {Queue: '%searlier', FilterCriteria: {Filters: [Pattern: '{"body": ["a"]}']}}}}
         """;
         final Path template = Files.writeString(home.resolve("earlier.yaml"), text.formatted(ARN));
-        cluster.berth("deploy --name earlier", template);
+        berth.ok("deploy --name earlier", template);
         final Mapping now = storedFor("earlier");
         assertEquals(List.of("{\"body\": [\"a\"]}"), now.filters());
-        cluster.store.sources().deleteMapping(TENANT, now.id());
-        cluster.store.sources().createMapping(asRelease03SendsIt(now));
-        final String plan = cluster.berth("deploy --name earlier", template);
+        cluster.store().sources().deleteMapping(TENANT, now.id());
+        cluster.store().sources().createMapping(asRelease03SendsIt(now));
+        final String plan = berth.ok("deploy --name earlier", template);
         assertTrue(plan.matches("(?s).*filters.*recursive loops.*"), plan);
-        assertTrue(cluster.berth("deploy --name earlier", template).contains("Nothing changed"));
+        assertHas(berth.ok("deploy --name earlier", template), "Nothing changed");
     }
 
     /** Sends an event as the function itself would, and returns its ID. */
@@ -448,7 +441,7 @@ class SqsMappingsTest {
 
     private static Message awaitMessage(final String url) {
         final List<Message> found = new ArrayList<>();
-        cluster.cell.await(
+        cluster.await(
                 "a message in " + url,
                 () ->
                         found.addAll(
@@ -467,7 +460,7 @@ class SqsMappingsTest {
     void shouldRespondAsRecorded() throws IOException {
         final String url = queue("recorded");
         queue("recorded.fifo");
-        cluster.create("recorded");
+        sources.create("recorded");
         final String same = mapping("recorded", "recorded", "");
         final Map<String, HttpResponse<String>> responses = new LinkedHashMap<>();
         final String batches =
@@ -475,8 +468,7 @@ class SqsMappingsTest {
         final String duplicates =
                 "TestSQSEventSourceMapping::test_duplicate_event_source_mappings ";
         final HttpResponse<String> created = cluster.send("POST", MAPPINGS, same);
-        final String path =
-                MAPPINGS + '/' + SourceCluster.parse(created.body()).get("UUID").asText();
+        final String path = MAPPINGS + '/' + parse(created.body()).get("UUID").asText();
         responses.put(batches + "create-event-source-mapping", created);
         responses.put(
                 batches + "invalid-update-event-source-mapping",
@@ -493,8 +485,7 @@ class SqsMappingsTest {
                         "POST",
                         MAPPINGS,
                         mapping("recorded", "recorded.fifo", ",'BatchSize':1,'Enabled':false"));
-        final String fifo =
-                MAPPINGS + '/' + SourceCluster.parse(disabled.body()).get("UUID").asText();
+        final String fifo = MAPPINGS + '/' + parse(disabled.body()).get("UUID").asText();
         responses.put("test_fifo_message_group_parallelism create_esm_disabled", disabled);
         responses.put(
                 "test_fifo_message_group_parallelism update_esm_enabling",
@@ -516,7 +507,7 @@ class SqsMappingsTest {
                                                         .dataType("Number")
                                                         .stringValue("6")
                                                         .build())));
-        final JsonNode record = cluster.awaitEvents("recorded", 1).get(0).at("/Records/0");
+        final JsonNode record = sources.awaitEvents("recorded", 1).get(0).at("/Records/0");
         compareWithRecordings(responses, record);
     }
 
@@ -554,18 +545,16 @@ class SqsMappingsTest {
     @Test
     void shouldManageAMappingByCommandAndKeepItsTags() throws IOException {
         final String url = queue("managed");
-        cluster.create("managed");
+        sources.create("managed");
         final String id =
-                SourceCluster.parse(
-                                cluster.berth(
-                                        "mappings create managed --queue managed --enabled false --json"))
+                parse(berth.ok("mappings create managed --queue managed --enabled false --json"))
                         .get("id")
                         .asText();
-        final LambdaClient sdk = cluster.cell.sdk(cluster.cell.url(0));
+        final LambdaClient sdk = cluster.sdk(0);
         final String arn = sdk.getEventSourceMapping(get -> get.uuid(id)).eventSourceMappingArn();
         sdk.tagResource(tag -> tag.resource(arn).tags(Map.of("team", "shop")));
         send(url, "a");
-        cluster.berth("mappings update --enabled true --batch-size 5", id);
+        berth.ok("mappings update --enabled true --batch-size 5", id);
         awaitEmpty(url);
         assertEquals(Map.of("team", "shop"), sdk.listTags(list -> list.resource(arn)).tags());
         assertEquals(
@@ -574,12 +563,12 @@ class SqsMappingsTest {
                         .eventSourceMappings()
                         .get(0)
                         .batchSize());
-        cluster.berth("mappings update --enabled false", id);
-        cluster.awaitState(MAPPINGS + '/' + id, "\"Disabled\"");
+        berth.ok("mappings update --enabled false", id);
+        sources.awaitState(MAPPINGS + '/' + id, "\"Disabled\"");
         send(url, "b");
         assertEquals("b", awaitMessage(url).body());
-        cluster.berth("mappings delete", id);
-        assertFalse(cluster.berth("mappings list").contains(id));
-        assertEquals(List.of("a"), bodies(cluster.events("managed")));
+        berth.ok("mappings delete", id);
+        assertFalse(berth.ok("mappings list").contains(id));
+        assertEquals(List.of("a"), bodies(sources.events("managed")));
     }
 }

@@ -1,16 +1,19 @@
 package io.berth.system.lambda;
 
+import static io.berth.testing.Texts.assertHasRow;
+import static io.berth.testing.Texts.assertLacks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.berth.errors.Failure;
 import io.berth.events.sources.SqsClients;
 import io.berth.metrics.HttpServers;
-import io.berth.system.Said;
+import io.berth.system.SharedCluster;
+import io.berth.system.TestCluster;
+import io.berth.testing.Berth;
+import io.berth.testing.Output;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,14 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -38,6 +39,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 @Tag("long")
 @Tag("concurrent")
 @Timeout(240)
+@ExtendWith(SharedCluster.class)
 class TemplateQueuesTest {
     private static final String ARN = "arn:aws:sqs:us-east-1:000000000000:";
     private static final String REFERENCE = "Environment: {Variables: {URL: !Ref Jobs}}";
@@ -45,25 +47,23 @@ class TemplateQueuesTest {
     @TempDir static Path home;
 
     private static BrokerProcess broker;
-    private static SourceCluster cluster;
+    private static TestCluster cluster;
+    private static Berth berth;
+
     private static SqsClient sqs;
 
     @BeforeAll
-    static void start() throws IOException {
-        broker = BrokerProcess.sqs(home);
+    static void start(final TestCluster shared) throws IOException {
+        cluster = shared;
+        berth = cluster.berth();
+        broker = cluster.own(BrokerProcess.sqs(home));
         broker.start();
-        cluster = new SourceCluster();
         useBroker(broker.port());
-        sqs = SqsClients.of(cluster.store.sources().brokers(SourceCluster.TENANT).get(0));
+        sqs = cluster.own(SqsClients.of(cluster.store().sources().brokers(Sources.TENANT).get(0)));
         broker.awaitListening();
         Files.writeString(
                 Files.createDirectory(home.resolve("code")).resolve("app.py"),
                 "def handler(event, context):\n    raise ValueError('rejected')\n");
-    }
-
-    @AfterAll
-    static void stop() {
-        CloseHelper.closeAll(sqs, cluster, broker);
     }
 
     @BeforeEach
@@ -72,22 +72,14 @@ class TemplateQueuesTest {
     }
 
     private static void useBroker(final int port) {
-        cluster.berth(
+        berth.ok(
                 "brokers add jobs --connect-timeout 60s --tenant default --tenant other --sqs http://127.0.0.1:"
                         + port);
     }
 
-    private static Said berth(final String words, final Object... more) {
-        return Said.run(
-                words,
-                Stream.concat(
-                                Stream.of(more),
-                                Stream.of("--dir", cluster.cell.cluster().directory()))
-                        .toArray());
-    }
-
     /** Deploys one function with more properties, and queues given as {@code ID PROPERTIES}. */
-    private static Said deploy(final String options, final String function, final String... queues)
+    private static Output deploy(
+            final String options, final String function, final String... queues)
             throws IOException {
         final StringBuilder template =
                 new StringBuilder(
@@ -98,18 +90,13 @@ class TemplateQueuesTest {
                     "  %s: {Type: 'AWS::SQS::Queue', Properties: {%s}}\n"
                             .formatted((Object[]) (queue + ' ').split(" ", 2)));
         }
-        return berth(
+        return berth.run(
                 "deploy --name " + options,
                 Files.writeString(home.resolve("template.yaml"), template));
     }
 
-    private static void expect(final int code, final Said said, final String... texts) {
-        assertEquals(code, said.code(), said::toString);
-        for (final String text : texts) {
-            assertTrue(
-                    (said.out() + said.err()).replaceAll(" +", " ").contains(text),
-                    () -> text + " is not in " + said);
-        }
+    private static void expect(final int code, final Output said, final String... texts) {
+        assertHasRow(said.exits(code).text(), texts);
     }
 
     private static String urlOf(final String name) {
@@ -161,8 +148,7 @@ class TemplateQueuesTest {
 
         expect(0, deploy("flow", function, queues), "does not report its MessageRetentionPeriod");
         sqs.sendMessage(request -> request.queueUrl(urlOf("flow-Jobs")).messageBody("job"));
-        cluster.cell
-                .sdk(cluster.cell.url(0))
+        cluster.sdk(0)
                 .invoke(
                         request ->
                                 request.functionName("flow-Fn")
@@ -172,7 +158,7 @@ class TemplateQueuesTest {
         assertEquals("job", receive("flow-Failed"));
         assertEquals("7", receive("flow-Lost.fifo"));
         expect(0, deploy("flow", function, queues), "Nothing changed");
-        expect(0, berth("apps delete flow --delete-queues"), "delete queue flow-Jobs");
+        expect(0, berth.run("apps delete flow --delete-queues"), "delete queue flow-Jobs");
         assertEquals(List.of(), queues("flow"));
     }
 
@@ -192,7 +178,7 @@ class TemplateQueuesTest {
                 "the broker refuses to change its ContentBasedDeduplication from false to true");
         assertEquals("90", attribute("edit-Jobs.fifo", QueueAttributeName.VISIBILITY_TIMEOUT));
 
-        expect(0, berth("apps rollback edit"), "MessageRetentionPeriod from 600 to 345600");
+        expect(0, berth.run("apps rollback edit"), "MessageRetentionPeriod from 600 to 345600");
         assertEquals("30", attribute("edit-Jobs.fifo", QueueAttributeName.VISIBILITY_TIMEOUT));
         assertEquals("7", attribute("edit-Jobs.fifo", QueueAttributeName.DELAY_SECONDS));
     }
@@ -202,7 +188,10 @@ class TemplateQueuesTest {
         final String broken = "Bad RedrivePolicy: {deadLetterTargetArn: '%sabsent'}".formatted(ARN);
         expect(0, deploy("keep", REFERENCE, "Jobs", "Old"));
         sqs.sendMessage(request -> request.queueUrl(urlOf("keep-Old")).messageBody("kept"));
-        expect(1, berth("apps delete-queue keep-Old"), "application keep still has queue keep-Old");
+        expect(
+                1,
+                berth.run("apps delete-queue keep-Old"),
+                "application keep still has queue keep-Old");
 
         expect(
                 0,
@@ -211,7 +200,7 @@ class TemplateQueuesTest {
                 "'berth apps delete-queue keep-Old'");
         expect(
                 0,
-                berth("apps rollback keep"),
+                berth.run("apps rollback keep"),
                 "unchanged queue keep-Old",
                 "queue keep-New is kept");
         expect(
@@ -223,14 +212,21 @@ class TemplateQueuesTest {
                 1,
                 deploy("keep --no-start-check", REFERENCE, "Jobs", "More", broken),
                 "release 1 was restored, but its new queues are kept: keep-More");
-        expect(0, berth("apps delete keep"), "queue keep-Jobs is kept", "queue keep-Old is kept");
+        expect(
+                0,
+                berth.run("apps delete keep"),
+                "queue keep-Jobs is kept",
+                "queue keep-Old is kept");
 
         assertEquals(
                 List.of("keep-Half", "keep-Jobs", "keep-More", "keep-New", "keep-Old"),
                 queues("keep"));
         assertEquals("kept", receive("keep-Old"));
-        expect(0, berth("apps delete-queue keep-Old"), "Queue keep-Old is deleted.");
-        expect(1, berth("apps delete-queue keep-Old"), "no broker of tenant default has a queue");
+        expect(0, berth.run("apps delete-queue keep-Old"), "Queue keep-Old is deleted.");
+        expect(
+                1,
+                berth.run("apps delete-queue keep-Old"),
+                "no broker of tenant default has a queue");
         assertEquals(List.of("keep-Half", "keep-Jobs", "keep-More", "keep-New"), queues("keep"));
     }
 
@@ -245,8 +241,8 @@ class TemplateQueuesTest {
                 0,
                 deploy("hand", REFERENCE, "Jobs QueueName: hand"),
                 "queue hand was not created by Berth, so it is used as it is. To match the template, change its DelaySeconds from 9 to 0.");
-        expect(0, berth("apps delete hand --delete-queues"));
-        expect(1, berth("apps delete-queue hand"), "no application of tenant default created");
+        berth.expect(0, "apps delete hand --delete-queues");
+        expect(1, berth.run("apps delete-queue hand"), "no application of tenant default created");
 
         assertEquals("9", attribute("hand", QueueAttributeName.DELAY_SECONDS));
     }
@@ -260,7 +256,7 @@ class TemplateQueuesTest {
         expect(1, deploy("first --tenant other", REFERENCE, queue), "belongs to another tenant");
         assertThrows(
                 Failure.class,
-                () -> cluster.store.sources().deleteQueue("other", "first", ARN + "taken"));
+                () -> cluster.store().sources().deleteQueue("other", "first", ARN + "taken"));
         expect(
                 0,
                 deploy("second --parameter Jobs=" + urlOf("taken"), REFERENCE, queue),
@@ -286,7 +282,7 @@ class TemplateQueuesTest {
                 "warning: the queues are not checked",
                 "at release 2");
         expect(0, deploy("unused", "", "Jobs"), "It cannot be reached", "at release 1");
-        expect(0, berth("apps delete down"), "queue down-Jobs is kept");
+        expect(0, berth.run("apps delete down"), "queue down-Jobs is kept");
     }
 
     @Test
@@ -312,9 +308,9 @@ class TemplateQueuesTest {
             useBroker(server.getAddress().getPort());
             final String refusal = "Broker jobs: It refuses the login (HTTP 403, AccessDenied).";
 
-            final Said said = deploy("denied", REFERENCE, "Jobs");
+            final Output said = deploy("denied", REFERENCE, "Jobs");
             expect(1, said, refusal + "; nothing was changed");
-            assertFalse(said.toString().contains("the-key"), said::toString);
+            assertLacks(said.text(), "the-key");
             expect(
                     0,
                     deploy("denied", "", "Jobs"),

@@ -1,19 +1,14 @@
 package io.berth.system.lambda;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.concurrent.Await;
 import io.berth.proof.harness.Harness;
-import io.berth.system.Installed;
+import io.berth.testing.Program;
 import io.berth.transport.FreePorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,7 +26,7 @@ final class TraceViewer implements AutoCloseable {
     private final ProcessHandle process;
 
     TraceViewer(final Path home) {
-        Installed.program("tmux");
+        Program.require("tmux");
         this.home = home;
         final FreePorts ports = new FreePorts();
         port = ports.next();
@@ -46,7 +41,7 @@ final class TraceViewer implements AutoCloseable {
                         "400",
                         "-y",
                         "70",
-                        Installed.program("otel-tui"),
+                        Program.require("otel-tui"),
                         "--host=127.0.0.1",
                         "--http=" + port,
                         "--grpc=" + ports.next(),
@@ -89,24 +84,18 @@ final class TraceViewer implements AutoCloseable {
     }
 
     private String tmux(final String... arguments) {
-        final List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                "tmux",
-                                "-u",
-                                "-f",
-                                "/dev/null",
-                                "-S",
-                                home.resolve("tmux").toString()));
-        command.addAll(List.of(arguments));
-        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().keySet().retainAll(List.of("PATH"));
-        builder.environment().putAll(Map.of("HOME", home.toString(), "LANG", "C.UTF-8"));
-        try {
-            return new String(builder.start().getInputStream().readAllBytes(), UTF_8);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return ClientScripts.isolated(
+                        home,
+                        "tmux",
+                        "-u",
+                        "-f",
+                        "/dev/null",
+                        "-S",
+                        home.resolve("tmux"),
+                        arguments)
+                .variable("LANG", "C.UTF-8")
+                .run()
+                .text();
     }
 
     /** Kills the viewer itself, because the collector survives the SIGHUP that tmux would send. */

@@ -1,5 +1,7 @@
 package io.berth.system.lambda;
 
+import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,10 +9,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.front.trace.TraceSettings;
 import io.berth.ops.local.LocalClusterContext;
-import io.berth.system.Installed;
-import java.io.ByteArrayOutputStream;
+import io.berth.system.TestCluster;
+import io.berth.testing.Program;
+import io.berth.testing.Zip;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,8 +20,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,11 +43,11 @@ class TracingTest {
 
     @Test
     void shouldShowAColdCallWithTheFunctionsSpansAndOutliveTheReceiver() throws IOException {
-        Installed.program("node");
+        Program.require("node");
         assumeTrue(Files.isDirectory(PACKAGES.resolve("@opentelemetry")), "run 'npm ci' first");
         try (TraceViewer viewer = new TraceViewer(home);
-                LambdaCluster cell = new LambdaCluster(cluster(viewer.url()))) {
-            final LambdaClient sdk = cell.sdk(cell.url(0));
+                TestCluster cluster = TestCluster.of(settings(viewer.url()))) {
+            final LambdaClient sdk = cluster.sdk(0);
             deploy(sdk, viewer.url());
             final Matcher told = Pattern.compile("Parent=(\\w+);Sampled=1").matcher(invoke(sdk));
             assertTrue(told.find());
@@ -83,26 +83,24 @@ class TracingTest {
                             change.functionName("traced")
                                     .environment(none -> none.variables(Map.of())));
             assertTrue(invoke(sdk).contains("Sampled=1"));
-            cell.await(
+            cluster.await(
                     "a line about dropped spans",
-                    () -> read(cell.frontEnd(0).logFile()).contains("dropping spans"));
-            assertTrue(hasLoadedOpenTelemetry(cell));
+                    () -> read(cluster.frontEnd(0).logFile()).contains("dropping spans"));
+            assertTrue(hasLoadedOpenTelemetry(cluster));
 
-            cell.cluster().frontEnds().restart(0, Map.of(TraceSettings.ENDPOINT, "off"));
+            cluster.local().frontEnds().restart(0, Map.of(TraceSettings.ENDPOINT, "off"));
             assertTrue(
                     invoke(sdk)
                             .startsWith(
                                     "\"Root=1-0af76519-16cd43dd8448eb211c80319c;Parent="
                                             + CALLERS_SPAN
                                             + ";Sampled=1;"));
-            assertFalse(hasLoadedOpenTelemetry(cell));
+            assertFalse(hasLoadedOpenTelemetry(cluster));
         }
     }
 
-    private LocalClusterContext cluster(final String collector) {
-        return new LocalClusterContext()
-                .nodes(1)
-                .workers(1)
+    private LocalClusterContext settings(final String collector) {
+        return oneNode()
                 .frontEnds(1)
                 // The function shares the host's loopback with the receiver.
                 .workerProperty("berth.worker.isolation", "plain")
@@ -110,17 +108,9 @@ class TracingTest {
                 .frontEndJvmOption("-Xlog:class+load:file=" + home.resolve("classes-%p"));
     }
 
-    private boolean hasLoadedOpenTelemetry(final LambdaCluster cell) {
-        return read(home.resolve("classes-" + cell.frontEnd(0).identity().orElseThrow().pid()))
+    private boolean hasLoadedOpenTelemetry(final TestCluster cluster) {
+        return read(home.resolve("classes-" + cluster.frontEnd(0).identity().orElseThrow().pid()))
                 .contains("io.opentelemetry.");
-    }
-
-    private static String read(final Path file) {
-        try {
-            return Files.readString(file);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
     }
 
     private static String invoke(final LambdaClient sdk) {
@@ -141,7 +131,7 @@ class TracingTest {
     }
 
     private static void deploy(final LambdaClient sdk, final String collector) throws IOException {
-        final SdkBytes code = zip();
+
         final Map<String, String> variables =
                 Map.of(
                         "NODE_OPTIONS",
@@ -149,34 +139,26 @@ class TracingTest {
                         "OTEL_EXPORTER_OTLP_ENDPOINT",
                         collector);
         sdk.createFunction(
-                function ->
-                        function.functionName("traced")
-                                .runtime("nodejs20.x")
-                                .handler("traced.handler")
-                                .memorySize(512)
-                                .timeout(60)
-                                .role("arn:aws:iam::000000000000:role/any")
-                                .environment(environment -> environment.variables(variables))
-                                .code(from -> from.zipFile(code)));
+                ClientScripts.function("traced", "nodejs20.x", "traced", zip())
+                        .memorySize(512)
+                        .environment(environment -> environment.variables(variables))
+                        .build());
     }
 
     private static SdkBytes zip() throws IOException {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        final Zip zip = new Zip();
+        for (final String script : List.of("telemetry.cjs", "traced.cjs")) {
+            zip.add(script, Path.of("src/test/resources/lambda", script));
+        }
         final Path packages = PACKAGES.toRealPath();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes);
-                Stream<Path> files = Files.walk(packages)) {
-            for (final String script : List.of("telemetry.cjs", "traced.cjs")) {
-                zip.putNextEntry(new ZipEntry(script));
-                Files.copy(Path.of("src/test/resources/lambda", script), zip);
-            }
+        try (Stream<Path> files = Files.walk(packages)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 final String name = packages.relativize(file).toString();
                 if (NEEDED.matcher(name).matches()) {
-                    zip.putNextEntry(new ZipEntry("node_modules/" + name));
-                    Files.copy(file, zip);
+                    zip.add("node_modules/" + name, file);
                 }
             }
         }
-        return SdkBytes.fromByteArray(bytes.toByteArray());
+        return SdkBytes.fromByteArray(zip.bytes());
     }
 }
