@@ -16,7 +16,7 @@ public final class FeatureLevel {
     public static final int OUTAGES = 4;
 
     /** The highest level that this release supports; new clusters start with it. */
-    public static final int NEWEST = 4;
+    public static final int NEWEST = 5;
 
     private int inForce = FIRST;
 

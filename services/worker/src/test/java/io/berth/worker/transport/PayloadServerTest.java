@@ -137,7 +137,7 @@ class PayloadServerTest {
                             client.poll(System.nanoTime()) == 0
                                     && runs.run(System.nanoTime(), placement, buffer, 0, 0));
             await(() -> client.poll(System.nanoTime()) > 0);
-            assertEquals(RunEncoder.SCHEMA_VERSION, client.versionOf(System.nanoTime(), placement));
+            assertEquals(RunDecoder.SCHEMA_VERSION, client.versionOf(System.nanoTime(), placement));
         }
     }
 
