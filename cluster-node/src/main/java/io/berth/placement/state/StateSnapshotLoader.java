@@ -14,6 +14,7 @@ import io.berth.schemas.snapshot.PolicyDecoder;
 import io.berth.schemas.snapshot.SettingsDecoder;
 import io.berth.schemas.snapshot.SharedSlotsDecoder;
 import io.berth.schemas.snapshot.SnapshotEndDecoder;
+import io.berth.schemas.snapshot.SnapshotEndEncoder;
 import io.berth.schemas.snapshot.SnapshotHeaderDecoder;
 import io.berth.wire.RecordFields;
 import io.berth.wire.StructureCheck;
@@ -262,6 +263,10 @@ public abstract class StateSnapshotLoader implements SnapshotLoader {
     }
 
     private void finish(final SnapshotEndDecoder end) {
+        // No digest covers this record, and no encoder writes it with a later version.
+        if (end.actingVersion() > SnapshotEndEncoder.SCHEMA_VERSION) {
+            throw refused("the end record has version " + end.actingVersion());
+        }
         if (end.records() != records) {
             throw refused(
                     "the end record counts "
