@@ -15,9 +15,12 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /** Lists the commands, flags and configuration keys of the version on the class path. */
@@ -47,8 +50,13 @@ final class OperatorSurface {
                 .forEach((name, inner) -> addCommand(words + " " + name, inner, lines));
     }
 
-    /** Returns a line such as {@code node berth.node.id} for each process that accepts a key. */
-    static SortedSet<String> settings(final Collection<String> keys) throws IOException {
+    /**
+     * Returns a line such as {@code node berth.node.id} for each process that accepts a key.
+     *
+     * @param keys returns the keys to try for a kind of process, such as {@code node}.
+     */
+    static SortedSet<String> settings(final Function<String, Collection<String>> keys)
+            throws IOException {
         final SortedSet<String> lines = new TreeSet<>();
         // The cluster is never started. It only supplies a valid file for each kind of process.
         try (LocalCluster cluster =
@@ -80,23 +88,41 @@ final class OperatorSurface {
             final String kind,
             final LocalProcess process,
             final Consumer<Path> reader,
-            final Collection<String> keys,
+            final Function<String, Collection<String>> keys,
             final SortedSet<String> lines)
             throws IOException {
         final Path file = process.directory().resolve(kind + ".properties");
         final String valid = Files.readString(file);
-        for (final String key : keys) {
+        final Set<String> accepted = new TreeSet<>(keys.apply(kind));
+        String unknown;
+        do {
             // An empty value counts as not set, but an unknown key is refused whatever its value.
-            final boolean isSet = valid.lines().anyMatch(line -> line.startsWith(key + "="));
-            Files.writeString(file, isSet ? valid : valid + key + "=\n");
-            try {
-                reader.accept(file);
-                lines.add(kind + " " + key);
-            } catch (final RuntimeException refusal) {
-                if (!String.valueOf(refusal.getMessage()).startsWith(key + " is not a known key")) {
-                    throw refusal;
-                }
-            }
+            Files.writeString(
+                    file,
+                    accepted.stream()
+                            .filter(
+                                    key ->
+                                            valid.lines()
+                                                    .noneMatch(line -> line.startsWith(key + "=")))
+                            .map(key -> key + "=\n")
+                            .collect(Collectors.joining("", valid, "")));
+            unknown = firstUnknownKey(reader, file, accepted);
+        } while (accepted.remove(unknown));
+        accepted.forEach(key -> lines.add(kind + " " + key));
+    }
+
+    /** Returns the key for which the file is refused, or an empty string if it is accepted. */
+    private static String firstUnknownKey(
+            final Consumer<Path> reader, final Path file, final Set<String> keys) {
+        try {
+            reader.accept(file);
+            return "";
+        } catch (final RuntimeException refusal) {
+            final String message = String.valueOf(refusal.getMessage());
+            return keys.stream()
+                    .filter(key -> message.startsWith(key + " is not a known key"))
+                    .findFirst()
+                    .orElseThrow(() -> refusal);
         }
     }
 }

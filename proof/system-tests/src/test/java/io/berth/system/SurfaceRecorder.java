@@ -1,15 +1,18 @@
 package io.berth.system;
 
+import io.berth.ops.ProofCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
 
 /**
  * Writes the lists of a release. {@code config/record-release} compiles it against that release's
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
  */
 final class SurfaceRecorder {
     private static final Pattern KEY = Pattern.compile("\\bberth(\\.[a-z0-9]+)+");
+
+    /** The folder of 0.4, the last release whose test and benchmark tools are stable. */
+    private static final String LAST_WITH_STABLE_TOOLS = "8db930cf";
 
     private SurfaceRecorder() {}
 
@@ -27,15 +33,34 @@ final class SurfaceRecorder {
     public static void main(final String... args) throws Exception {
         final Path folder = Path.of(args[2]);
         Files.write(folder.resolve("api.txt"), ApiSurface.members(Path.of(args[1])));
-        Files.write(folder.resolve("commands.txt"), OperatorSurface.commands());
-        Files.write(
-                folder.resolve("settings.txt"),
-                OperatorSurface.settings(documentedKeys(Path.of(args[0]))));
+        Files.write(folder.resolve("commands.txt"), stableCommands(folder));
+        final Set<String> keys = documentedKeys(Path.of(args[0]));
+        Files.write(folder.resolve("settings.txt"), OperatorSurface.settings(kind -> keys));
         try (HttpSurface servers = new HttpSurface(true)) {
             servers.start();
             recordAnswers(servers, folder.resolve("routes.txt"));
             Files.write(folder.resolve("metrics.txt"), servers.metrics());
         }
+    }
+
+    /** Omits the commands and flags that the tools under "Test and measure" gained after 0.4. */
+    private static Set<String> stableCommands(final Path folder) throws Exception {
+        final Set<String> commands = OperatorSurface.commands();
+        if (!folder.endsWith(LAST_WITH_STABLE_TOOLS)) {
+            final List<String> stable =
+                    Files.readAllLines(
+                            folder.resolveSibling(LAST_WITH_STABLE_TOOLS).resolve("commands.txt"));
+            ServiceLoader.load(ProofCommand.class).stream()
+                    .map(tool -> tool.type().getAnnotation(Command.class).name())
+                    .filter(name -> !name.equals("demo"))
+                    .forEach(
+                            name ->
+                                    commands.removeIf(
+                                            line ->
+                                                    (line + ' ').startsWith("berth " + name + ' ')
+                                                            && !stable.contains(line)));
+        }
+        return commands;
     }
 
     private static void recordAnswers(final HttpSurface servers, final Path file)
