@@ -26,6 +26,8 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,6 +63,10 @@ class ReleasedDecisionsTest {
             Pattern.compile(
                     "functionId=(-?\\d+), version=(-?\\d+), cpuNs=(-?\\d+), runNs=(-?\\d+)");
 
+    // Looking these up for every line would take longer than the replay itself.
+    private static final Map<String, Optional<Class<?>>> MESSAGES = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
+
     private PlacementStateMachine machine;
     private int level;
 
@@ -94,21 +100,26 @@ class ReleasedDecisionsTest {
                     begin = words;
                     group = new Group();
                 } else if (name.startsWith("end")) {
-                    receive(Messages.received(name.substring(3)), begin);
+                    receive(received(name.substring(3)), begin);
                     assertEquals(Map.of(), group.digests, "line " + number);
                     group = null;
                 } else if (group != null) {
-                    group.elements.add(read(Messages.received(name), words));
-                } else if (Messages.received(name) == null) {
+                    group.elements.add(read(received(name), words));
+                } else if (received(name) == null) {
                     apply(COMMANDS.get(name), words);
                 } else {
-                    receive(Messages.received(name), words);
+                    receive(received(name), words);
                 }
                 number++;
             }
         }
         assertTrue(compared > 80, compared + " digests");
         assertEquals(level, machine.featureLevel());
+    }
+
+    private static Class<?> received(final String name) {
+        return MESSAGES.computeIfAbsent(name, any -> Optional.ofNullable(Messages.received(name)))
+                .orElse(null);
     }
 
     private void receive(final Class<?> message, final Iterator<String> words) throws Exception {
@@ -121,7 +132,7 @@ class ReleasedDecisionsTest {
             return valueOf(message, words);
         }
         final Object result = message.getConstructor().newInstance();
-        for (final Field field : Messages.fields(message)) {
+        for (final Field field : FIELDS.computeIfAbsent(message, Messages::fields)) {
             if (field.getType() == List.class || words.hasNext()) {
                 field.set(result, valueOf(field.getType(), words));
             }
