@@ -1,7 +1,9 @@
 package io.berth.simulation;
 
+import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementOutput;
 import io.berth.placement.PlacementStateMachine;
+import io.berth.placement.message.OperatorRequests.SetIsolation;
 import io.berth.simulation.model.Call;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,12 +29,22 @@ final class ReleaseRecorder implements Tampering {
      */
     private static final long[] SEEDS = {1, 3, 6, 9, 11, 14, 33, 57, 73, 129, 1_792, 2_281};
 
-    private static final int ENTRIES = 2_000;
+    /** These run with an outage policy, standing bookings and workers that fall silent together. */
+    private static final long[] OUTAGE_SEEDS = {10, 2_185};
+
+    private static final long MICRO_VM_SEED = 13;
+    private static final long OPERATOR_SESSION = 9_999;
+
+    /** More entries would exceed the size limit for tracked files. */
+    private static final int ENTRIES = 1_800;
+
     private static final int DIGESTS_EVERY = 200;
 
     private final PrintStream out;
     private final PlacementStateMachine machine =
             new PlacementStateMachine(new CallRecorder<>(PlacementOutput.class).target());
+    private boolean hasMicroVms;
+    private int entries;
     private int calls;
 
     private ReleaseRecorder(final PrintStream out) {
@@ -49,21 +61,52 @@ final class ReleaseRecorder implements Tampering {
                         false,
                         StandardCharsets.UTF_8)) {
             for (final long seed : SEEDS) {
-                out.print("cell\t" + seed + '\n');
-                final ReleaseRecorder recorder = new ReleaseRecorder(out);
-                new Simulation(
-                                SimulationSettings.withSeed(seed)
-                                        .withEntries(ENTRIES)
-                                        .withoutCopies(),
-                                recorder)
-                        .run();
-                recorder.writeDigests();
+                new ReleaseRecorder(out).record(SimulationSettings.withSeed(seed));
             }
+            for (final long seed : OUTAGE_SEEDS) {
+                new ReleaseRecorder(out)
+                        .record(SimulationSettings.withSeed(seed).withOutages(true));
+            }
+            new ReleaseRecorder(out).record(SimulationSettings.withSeed(MICRO_VM_SEED));
         }
+    }
+
+    private void record(final SimulationSettings settings) {
+        hasMicroVms = settings.seed() == MICRO_VM_SEED;
+        out.print("cell\t" + settings.seed() + '\n');
+        new Simulation(settings.withEntries(ENTRIES).withoutCopies(), this).run();
+        writeDigests();
     }
 
     @Override
     public List<Call> entry(final List<Call> entry) {
+        entries++;
+        apply(hasMicroVms ? withMicroVms(entry) : entry);
+        return entry;
+    }
+
+    /**
+     * The simulation has no micro-VMs, so only the recorded copy of its log gets them. Two workers
+     * run them, and in the second half the tenants require them in turns.
+     */
+    private List<Call> withMicroVms(final List<Call> entry) {
+        final Call first = entry.get(0);
+        if (entries > ENTRIES / 2 && entries % 100 == 0) {
+            final int turn = entries / 100;
+            final CallRecorder<PlacementCommands> log = new CallRecorder<>(PlacementCommands.class);
+            log.target()
+                    .receive(
+                            first.number("timestampNs"),
+                            new SetIsolation(OPERATOR_SESSION, turn, "t" + turn % 2, turn % 4 > 1));
+            apply(log.take());
+        }
+        return first.name().equals("workerHello")
+                        && first.<String>argument("name").matches(".*[01]")
+                ? List.of(first.with("guestOverheadMb", 1))
+                : entry;
+    }
+
+    private void apply(final List<Call> entry) {
         entry.forEach(this::write);
         Call.apply(entry, machine);
         final int before = calls;
@@ -71,7 +114,6 @@ final class ReleaseRecorder implements Tampering {
         if (calls / DIGESTS_EVERY > before / DIGESTS_EVERY) {
             writeDigests();
         }
-        return entry;
     }
 
     private void write(final Call call) {

@@ -36,7 +36,7 @@ final class ApiSurface {
                     "io.berth.wire",
                     "AccessList CallAttributes Grant Identity KeyOrder PublicKey Qualifier Refusal ResultAttributes Route",
                     "io.berth.events",
-                    "Broker Counts EventClient EventInfo EventState EventStoreException InvokeConfig Mapping MappingInfo NewEvent"
+                    "Broker BrokerQueue BrokerQueueState Counts EventClient EventInfo EventState EventStoreException InvokeConfig Mapping MappingInfo NewEvent"
                             + " Outcome Page QueueArn QueueInfo RetryPolicy Schedule ScheduleInfo SourceClient StoreInfo StoreLimits"
                             + " Target UsageClient",
                     "io.berth.events.usage",

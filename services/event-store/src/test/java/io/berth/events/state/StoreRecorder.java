@@ -15,7 +15,6 @@ import io.berth.events.Target;
 import io.berth.events.usage.Usage;
 import io.berth.events.usage.UsageReport;
 import io.berth.events.usage.UsageRow;
-import io.berth.events.wire.Cbor;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,14 +36,21 @@ import java.util.zip.GZIPOutputStream;
 final class StoreRecorder {
     private static final int ENTRIES = 900;
     private static final int ROWS_EVERY = 300;
+
+    /** Earlier entries have the previous level, so that the release also decides on older rows. */
+    private static final int RAISED_AT = 60;
+
     private static final long EPOCH_MS = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
     private static final String QUEUE = "arn:aws:sqs:eu-west-1:000000000000:jobs";
+    private static final List<String> FILTERS =
+            List.of("{\"body\":{\"kind\":[\"café\"]}}", "{\"body\":[{\"prefix\":\"a\"}]}");
     private static final HexFormat HEX = HexFormat.of();
 
     private final Random random = new Random(1);
     private final MemoryStore store = new MemoryStore();
     private final EventMachine machine = new EventMachine(store);
     private long nowMs;
+    private int level;
 
     private StoreRecorder() {}
 
@@ -59,7 +65,7 @@ final class StoreRecorder {
         }
     }
 
-    private void writeTo(final PrintStream out) throws ReflectiveOperationException {
+    private void writeTo(final PrintStream out) {
         for (int number = 0; number < ENTRIES; number++) {
             // The long pauses let events expire and be forgotten.
             nowMs += number % 200 == 150 ? TimeUnit.HOURS.toMillis(25) : random.nextInt(20_000);
@@ -67,13 +73,14 @@ final class StoreRecorder {
             if (number % 100 == 0) {
                 commands.add(new Command.TakeOver(number / 500));
             }
+            level = StoredFormat.NEWEST_LEVEL - (number < RAISED_AT ? 1 : 0);
             addCommands(commands);
             final LogEntry entry =
-                    new LogEntry(LogEntry.FORMAT, number / 100, nowMs, wallMs(), commands);
+                    new LogEntry(LogEntry.formatOf(level), number / 100, nowMs, wallMs(), commands);
             final List<Outcome> outcomes = machine.apply(entry);
             out.print(
                     "entry\t"
-                            + HEX.formatHex(encode(entry))
+                            + HEX.formatHex(entry.toBytes())
                             + '\t'
                             + outcomes
                             + '\t'
@@ -98,13 +105,6 @@ final class StoreRecorder {
         return line.toString();
     }
 
-    private static byte[] encode(final LogEntry entry) throws ReflectiveOperationException {
-        // Release 0.3 has format 1, and encodes its entries like its requests.
-        return entry.format() == 1
-                ? Cbor.write(entry)
-                : (byte[]) LogEntry.class.getMethod("toBytes").invoke(entry);
-    }
-
     private void addCommands(final List<Command> commands) {
         final Target target =
                 new Target(pick("shop", "café"), pick("f", "g"), pick("", "live"), "eu-west-1");
@@ -119,7 +119,7 @@ final class StoreRecorder {
             commands.add(new Command.Begin(event.number(), event.begins() + 1));
         }
         for (final Event event : machine.view().running()) {
-            final RunResult result = new RunResult(pick(RunResult.Kind.values()), "3", payload());
+            final RunResult result = new RunResult(kindOfResult(), "3", payload());
             commands.add(
                     pick(
                             new Command.Resume(event.number(), event.begins(), event.attempt() + 1),
@@ -135,6 +135,11 @@ final class StoreRecorder {
                             2,
                             pick(wallMs() + 60_000, ScheduleInfo.NEVER)));
         }
+    }
+
+    private RunResult.Kind kindOfResult() {
+        final RunResult.Kind kind = pick(RunResult.Kind.values());
+        return kind == RunResult.Kind.DAMAGED ? RunResult.ofLostPayload(level).kind() : kind;
     }
 
     private Command ofEvents(final Target target) {
@@ -199,7 +204,7 @@ final class StoreRecorder {
                                 "orders",
                                 id.toString(),
                                 EPOCH_MS));
-        final Mapping mapping =
+        final Mapping plain =
                 new Mapping(
                         id,
                         target,
@@ -208,6 +213,10 @@ final class StoreRecorder {
                         pick(true, false),
                         "{}",
                         wallMs());
+        final Mapping mapping =
+                level < Mapping.FILTER_LEVEL
+                        ? plain
+                        : pick(plain, plain.withFilters(List.of()), plain.withFilters(FILTERS));
         final List<String> tenants = List.of("shop", "café");
         return pick(
                 new Command.PutBroker(
@@ -217,7 +226,7 @@ final class StoreRecorder {
                                 "http://sqs.test:9324",
                                 "eu-west-1",
                                 tenants,
-                                Map.of(Broker.KEY_ID, "id", Broker.SECRET_KEY, "secret"))),
+                                login())),
                 new Command.PutBroker(
                         new Broker(
                                 "stream",
@@ -230,6 +239,13 @@ final class StoreRecorder {
                 new Command.PutMapping(mapping, true),
                 new Command.PutMapping(mapping, false),
                 new Command.DeleteMapping(target.tenant(), id));
+    }
+
+    private Map<String, String> login() {
+        final Map<String, String> plain = Map.of(Broker.KEY_ID, "id", Broker.SECRET_KEY, "secret");
+        return level == StoredFormat.FIRST_LEVEL
+                ? plain
+                : pick(plain, Map.of(Broker.SEALED, "berth-sealed-1:00000000:AAAA"));
     }
 
     private Command ofUsage(final Target target) {
