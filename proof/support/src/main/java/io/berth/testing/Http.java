@@ -92,14 +92,20 @@ public final class Http {
      */
     public static String sendToHost(
             final int port, final String host, final String methodAndPath, final String body) {
+        return exchangeWithHost(port, host, methodAndPath, body)
+                .replaceFirst("(?s)HTTP/1.1 (\\d+).*?\r\n\r\n", "$1 ");
+    }
+
+    /** Like {@link #sendToHost}, but returns the whole response with its headers. */
+    public static String exchangeWithHost(
+            final int port, final String host, final String methodAndPath, final String body) {
         final String text =
                 "%s HTTP/1.1\r\nHost: %s:%d\r\nContent-Length: %d\r\nConnection: close\r\n\r\n%s"
                         .formatted(methodAndPath, host, port, body.getBytes(UTF_8).length, body);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) TIMEOUT.toMillis());
             socket.getOutputStream().write(text.getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), UTF_8)
-                    .replaceFirst("(?s)HTTP/1.1 (\\d+).*?\r\n\r\n", "$1 ");
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

@@ -36,7 +36,8 @@ import org.tukaani.xz.XZInputStream;
  *       cluster with its code and its keys, which were made for it alone; {@code backup.zip}, a
  *       backup of that cluster; and the lists {@code api.txt}, {@code routes.txt}, {@code
  *       metrics.txt}, {@code commands.txt} and {@code settings.txt}. Version 0.1 has only the jars
- *       and {@code api.txt}.
+ *       and {@code api.txt}. Since 0.4, the cluster requires TLS and has a master key, a secret and
+ *       an image. Its folder {@code issued} has the access keys and the token that it has printed.
  * </ul>
  *
  * <p>To add a release:
@@ -47,7 +48,8 @@ import org.tukaani.xz.XZInputStream;
  *       with the server, method and path of each new route. Add new public types outside {@code
  *       io.berth.client} to {@link ApiSurface}. If the release has new features, let {@code
  *       config/record-release}, {@code StoreRecorder} and the seeds of {@code ReleaseRecorder} use
- *       them.
+ *       them. Add the services' new modules to the script. Whatever can expire must be recorded
+ *       either expired or valid for a century, so that no test changes with the date.
  *   <li>Run {@code config/record-release CLONE COMMIT}, which fills the folders.
  *   <li>Add a line to {@code config/test-resources/releases.csv}. Every test that compares with a
  *       release takes its cases from that file.
@@ -87,6 +89,11 @@ record Released(String name, String commit, int level) {
     /** Returns whether the release has an event store, layers and applications. */
     boolean hasEventStore() {
         return level >= 3;
+    }
+
+    /** Returns whether the release has a master key, TLS, secrets, tokens and images. */
+    boolean hasMasterKey() {
+        return level >= 4;
     }
 
     /** Has the nodes of a cluster run this release, until {@link ReleasedProcess#update}. */

@@ -2,17 +2,21 @@ package io.berth.system;
 
 import static io.berth.system.TestCluster.eventually;
 import static io.berth.testing.Berth.BERTH;
+import static io.berth.testing.Texts.assertFinds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.client.BerthClient;
 import io.berth.client.FunctionInfo;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeClientContext;
+import io.berth.client.TenantInfo;
 import io.berth.client.protocol.EndReason;
 import io.berth.events.EventClient;
 import io.berth.events.EventState;
+import io.berth.events.Mapping;
 import io.berth.node.disk.ArchiveCatalog;
 import io.berth.ops.admin.AdminSession;
 import io.berth.ops.cluster.ClusterBackup;
@@ -26,6 +30,8 @@ import io.berth.ops.local.LocalProcess;
 import io.berth.proof.harness.Harness;
 import io.berth.testing.Http;
 import io.berth.testing.Program;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.TlsSettings;
 import io.berth.transport.FreePorts;
 import io.berth.wire.AccessList;
 import io.berth.wire.Route;
@@ -41,6 +47,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,10 +62,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class ReleasedClusterTest {
     @TempDir private Path directory;
+    private String ingressWithTls;
 
     @BeforeEach
     void requirePython() {
         Program.require("python3");
+    }
+
+    /** A later cluster in this JVM may get the same port. */
+    @AfterEach
+    void forgetTheAuthority() {
+        if (ingressWithTls != null) {
+            ClusterTls.use(ingressWithTls, TlsSettings.OFF);
+        }
     }
 
     @ParameterizedTest(name = "{0}")
@@ -71,6 +87,10 @@ class ReleasedClusterTest {
             // The third deployment is only in the log after the last snapshot.
             assertIsWhole(cluster, release, "third");
             assertEventsAreKept(cluster, release, "before the backup", "after the backup");
+            assertCredentialsWork(cluster, release);
+            if (release.hasEventStore() && release.level() < Mapping.FILTER_LEVEL) {
+                assertFilteredMappingIsLeftOut(cluster);
+            }
         }
     }
 
@@ -80,6 +100,7 @@ class ReleasedClusterTest {
             throws IOException {
         final Path backup = directory.resolve("backup");
         release.unzip("backup.zip", backup);
+        BERTH.ok("cluster backup --verify", backup);
         try (LocalCluster cluster = unpack(release)) {
             // Only the settings and key files remain, which a backup does not contain.
             IoUtil.delete(cluster.node(0).directory().resolve("data").toFile(), false);
@@ -96,6 +117,7 @@ class ReleasedClusterTest {
 
             assertIsWhole(cluster, release, "second");
             assertEventsAreKept(cluster, release, "before the backup");
+            assertCredentialsWork(cluster, release);
         }
     }
 
@@ -157,12 +179,18 @@ class ReleasedClusterTest {
             }
         }
         final FreePorts ports = new FreePorts();
-        return LocalCluster.create(
-                new LocalClusterContext()
-                        .directory(copy)
-                        .httpPort(ports.next())
-                        .nodeProperty("berth.http.address", "127.0.0.1:" + ports.next())
-                        .workerProperty("berth.http.address", "127.0.0.1:" + ports.next()));
+        final LocalCluster cluster =
+                LocalCluster.create(
+                        new LocalClusterContext()
+                                .directory(copy)
+                                .httpPort(ports.next())
+                                .nodeProperty("berth.http.address", "127.0.0.1:" + ports.next())
+                                .workerProperty("berth.http.address", "127.0.0.1:" + ports.next()));
+        if (release.hasMasterKey()) {
+            ingressWithTls = cluster.ingress();
+            ClusterTls.use(ingressWithTls, ReleasedCredentials.tlsOf(cluster));
+        }
+        return cluster;
     }
 
     /** Starts it as {@code berth cluster start} does. */
@@ -193,10 +221,87 @@ class ReleasedClusterTest {
                     EndReason.NOT_ALLOWED,
                     shop.invoke("default/hello", new byte[0]).join().reason());
         }
+        if (release.hasMasterKey()) {
+            assertAdditionsOfLevel4AreKept(cluster);
+        }
         if (release.hasEventStore()) {
             assertDocumentsAreKept(cluster);
         }
         assertEquals(0, cluster.view(0).internalErrors());
+    }
+
+    private void assertFilteredMappingIsLeftOut(final LocalCluster cluster) throws IOException {
+        final Path project = Files.createDirectory(directory.resolve("project"));
+        Files.writeString(project.resolve("page.py"), "def handler(event, context): pass\n");
+        final Path service =
+                Files.writeString(
+                        project.resolve("serverless.yml"),
+                        """
+                        service: filtered
+                        provider: {name: aws, runtime: python3.11}
+                        functions:
+                          f:
+                            handler: page.handler
+                            events:
+                              - sqs: {arn: "arn:aws:sqs:us-east-1:000000000000:q", filterPatterns: [{body: [a]}]}
+                        """);
+        BERTH.run("deploy --dry-run", service, "--dir", cluster.directory())
+                .exits(0)
+                .has("filters need feature level 4", "it can be deployed");
+    }
+
+    private static void assertCredentialsWork(final LocalCluster cluster, final Released release)
+            throws IOException {
+        if (release.hasMasterKey()) {
+            new ReleasedCredentials(cluster).assertAllWork();
+        }
+    }
+
+    private static void assertAdditionsOfLevel4AreKept(final LocalCluster cluster)
+            throws IOException {
+        try (AdminSession operator = AdminSession.connect(cluster.handle())) {
+            assertEquals(Duration.ofMinutes(7).toNanos(), operator.policy().outageNs());
+            assertEquals(
+                    List.of("guests"),
+                    operator.listTenants().stream()
+                            .filter(TenantInfo::requiresMicroVms)
+                            .map(TenantInfo::name)
+                            .toList());
+        }
+        final String sites =
+                BERTH.ok("routes list --tenant web --json - --dir", cluster.directory());
+        assertEquals(
+                List.of("http", "rest", "unknown"),
+                new ObjectMapper()
+                        .readTree(sites).findValuesAsText("api").stream()
+                                .distinct()
+                                .sorted()
+                                .toList(),
+                sites);
+        final int port = URI.create(cluster.frontEnds().url(0)).getPort();
+        // The front end learns the cluster's hosts together with its access keys.
+        eventually(
+                "the custom host",
+                () ->
+                        Http.sendToHost(port, "shop.example.com", "GET /page", "")
+                                .contains("layer two"));
+        assertFinds(
+                Http.exchangeWithHost(port, "manual.web.localhost", "GET /private", ""),
+                "(?si)\\AHTTP/1.1 401.*www-authenticate: Bearer");
+        assertImageIsKept(cluster);
+    }
+
+    /** The image is a program for x86-64. A host that cannot run it checks only its manifest. */
+    private static void assertImageIsKept(final LocalCluster cluster) {
+        assertFinds(
+                BERTH.ok("functions describe web/image --dir", cluster.directory()),
+                "image digest +sha256:");
+        if (System.getProperty("os.arch").equals("amd64")
+                && Program.isInstalled("bwrap", "busybox")) {
+            try (BerthClient client = BerthClient.connect(cluster.ingress())) {
+                assertEquals("\"from the image\"", call(client, "web/image", "{}"));
+            }
+        }
     }
 
     private static void assertDocumentsAreKept(final LocalCluster cluster) throws IOException {
@@ -244,6 +349,11 @@ class ReleasedClusterTest {
                 store.schedule("default", "default", "distant").orElseThrow().nextMs());
         assertEquals("stream", store.sources().brokers("default").get(0).name());
         assertEquals(7, store.sources().mappings("default").get(0).mapping().batching().size());
+        assertEquals(
+                release.hasMasterKey()
+                        ? List.of("{\"value\": {\"kind\": [\"order\"]}}")
+                        : List.of(),
+                store.sources().mappings("default").get(0).mapping().filters());
         final Set<String> metered = new HashSet<>();
         store.usage().read("default", 0, Long.MAX_VALUE, row -> metered.add(row.function()));
         assertTrue(metered.containsAll(List.of("hello", "shared", "late")), metered::toString);
