@@ -66,11 +66,7 @@ class WholeUpgradeTest {
                                     function.kind = SandboxKind.HANDLER;
                                     function.code = code;
                                 }));
-        berth(
-                "functions create page --code",
-                Files.writeString(
-                        directory.resolve("page.py"),
-                        "def handler(event, context): return event['rawPath']\n"));
+        createPageWithSecret("page");
         berth("routes add web GET /{name} page");
     }
 
@@ -88,12 +84,13 @@ class WholeUpgradeTest {
         restartAll(true);
         // The release must open snapshots, checkpoints and settings that this version has written.
         berth("schedules create distant --function page --expression at(2199-01-01T00:00:00)");
+        createPageWithSecret("later");
         harness.takeSnapshot();
         store.snapshot();
-        assertFilteredMappingIsLeftOut();
         assertEquals(List.of((long) release.level()), levelsOfMembers());
         restartAll(false);
         assertTrue(berth("schedules list").contains("distant"));
+        assertTrue(berth("invoke later", "{\"rawPath\": \"/kept\"}").contains("/kept"));
         assertTrue(berth("cluster status").contains("member 0 runs an older version"));
 
         restartAll(true);
@@ -114,24 +111,21 @@ class WholeUpgradeTest {
                 () -> meteredCalls() == acknowledged.size());
     }
 
-    private void assertFilteredMappingIsLeftOut() throws IOException {
-        final Path service =
+    /** Creates a function that responds with the path, and fails without its secret. */
+    private void createPageWithSecret(final String name) throws IOException {
+        berth(
+                "secrets set " + name + " --from-file",
+                Files.writeString(directory.resolve("secret"), "sesame"));
+        berth(
+                "functions create " + name + " --secret WORD=" + name + " --code",
                 Files.writeString(
-                        directory.resolve("serverless.yml"),
+                        directory.resolve("page.py"),
                         """
-                        service: filtered
-                        provider: {name: aws, runtime: python3.11}
-                        functions:
-                          f:
-                            handler: page.handler
-                            events:
-                              - sqs: {arn: "arn:aws:sqs:us-east-1:000000000000:q", filterPatterns: [{body: [a]}]}
-                        """);
-        final String plan = berth("deploy --dry-run", service);
-        assertTrue(
-                plan.contains("filters need feature level 4")
-                        && plan.contains("it can be deployed"),
-                plan);
+                        import os
+                        def handler(event, context):
+                            assert os.environ['WORD'] == 'sesame'
+                            return event['rawPath']
+                        """));
     }
 
     private void restartAll(final boolean upgrades) throws IOException {
