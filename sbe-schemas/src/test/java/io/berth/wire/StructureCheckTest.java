@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.nio.ByteOrder;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -25,6 +26,8 @@ class StructureCheckTest {
                     "protocol", StructureCheck.protocol(),
                     "payload", StructureCheck.payload(),
                     "snapshot", StructureCheck.snapshot());
+
+    private static final Map<String, SchemaLayouts> LAYOUTS = new HashMap<>();
 
     private final long seed = System.nanoTime();
     private final Random random = new Random(seed);
@@ -133,7 +136,9 @@ class StructureCheckTest {
     }
 
     private static SchemaLayouts layouts(final Case any) {
-        return SchemaLayouts.fromResource("/sbe/berth-" + any.schema.name() + ".xml");
+        return LAYOUTS.computeIfAbsent(
+                any.schema.name(),
+                name -> SchemaLayouts.fromResource("/sbe/berth-" + name + ".xml"));
     }
 
     @ParameterizedTest

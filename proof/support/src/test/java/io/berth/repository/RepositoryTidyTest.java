@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hygiene of every file that the repository tracks. */
 class RepositoryTidyTest {
@@ -29,24 +31,61 @@ class RepositoryTidyTest {
             Set.of(".git", ".berth", "target", "node_modules");
     private static final Pattern BINARY = Pattern.compile(".*\\.(gz|xz|zip|jar|png|hlog|cbor)");
 
-    private record Rule(String complaint, Pattern pattern) {}
+    /** Searching every line for a pattern is slow, so only lines with one of the hints are. */
+    private record Rule(String complaint, String pattern, String... hints) {
+        boolean isBrokenBy(final String line) {
+            for (final String hint : hints) {
+                if (line.contains(hint)) {
+                    return Pattern.compile(pattern).matcher(line).find();
+                }
+            }
+            return false;
+        }
+    }
 
     private static final List<Rule> LINE_RULES =
             List.of(
-                    new Rule("a tab", Pattern.compile("\t")),
-                    new Rule("white space at the end", Pattern.compile("\\s$")),
-                    new Rule("a carriage return", Pattern.compile("\r")),
+                    new Rule("a tab", "\t", "\t"),
+                    new Rule(
+                            "white space at the end",
+                            "\\s\n",
+                            " \n",
+                            "\t\n",
+                            "\r\n",
+                            "\f\n",
+                            "\013\n"),
+                    new Rule("a carriage return", "\r", "\r"),
                     new Rule(
                             "work that is not done",
-                            Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b")),
-                    new Rule("a conflict marker", Pattern.compile("^(<{7}|>{7}) ")),
+                            "\\b(TO" + "DO|FIX" + "ME)\\b",
+                            "TO" + "DO",
+                            "FIX" + "ME"),
+                    new Rule("a conflict marker", "^(<{7}|>{7}) ", "<<< ", ">>> "),
                     new Rule(
                             "the path of one machine",
-                            Pattern.compile(
-                                    "(?<![\\w.*-])/(ro"
-                                            + "ot|wo"
-                                            + "rk|home/\\w+|Us"
-                                            + "ers/\\w+)/")));
+                            "(?<![\\w.*-])/(ro" + "ot|wo" + "rk|home/\\w+|Us" + "ers/\\w+)/",
+                            "/root",
+                            "/work",
+                            "/home",
+                            "/Users"));
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a\tb",
+                "a ",
+                "a\rb",
+                "// TO" + "DO",
+                "<<<" + "<<<< a",
+                "cd /ho" + "me/ann/"
+            })
+    void shouldComplainOfALineThatBreaksARule(final String line) {
+        final List<String> complaints = new ArrayList<>();
+        checkText("file", "fine\n" + line + "\n", complaints);
+
+        assertEquals(
+                List.of("file:2"), complaints.stream().map(one -> one.split(": ")[0]).toList());
+    }
 
     @Test
     void shouldKeepTheRulesOfTheRepositoryInEveryTrackedFile()
@@ -91,8 +130,9 @@ class RepositoryTidyTest {
         }
         final String[] lines = text.split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
+            final String line = lines[i] + "\n";
             for (final Rule rule : LINE_RULES) {
-                if (rule.pattern.matcher(lines[i]).find()) {
+                if (rule.isBrokenBy(line)) {
                     complaints.add(file + ":" + (i + 1) + ": " + rule.complaint);
                 }
             }
