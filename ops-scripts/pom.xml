@@ -9,6 +9,10 @@
   </parent>
   <artifactId>ops-scripts</artifactId>
 
+  <properties>
+    <forkCount>${berth.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>

@@ -68,13 +68,13 @@
               <execution>
                 <id>gzip</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <commandlineArgs>src/build/Gzip.java ${project.version} target/deb src/deb/changelog src/deb/berth.1</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/Gzip.java ${project.version} target/deb src/deb/changelog src/deb/berth.1</commandlineArgs>
                 </configuration>
               </execution>
               <execution>
                 <id>linux-jars</id><phase>prepare-package</phase><goals><goal>exec</goal></goals>
                 <configuration>
-                  <commandlineArgs>src/build/LinuxJars.java target/deb/lib %classpath lz4-java snappy-java zstd-jni</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/LinuxJars.java target/deb/lib %classpath lz4-java snappy-java zstd-jni</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

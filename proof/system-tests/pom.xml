@@ -16,6 +16,17 @@
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><scope>test</scope></dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables><io.berth.short.lived>true</io.berth.short.lived></systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>long-tests</id>
@@ -60,7 +71,6 @@
             <configuration>
               <systemPropertyVariables>
                 <io.berth.class.archive>${berth.class.archive}</io.berth.class.archive>
-                <io.berth.short.lived>true</io.berth.short.lived>
               </systemPropertyVariables>
             </configuration>
           </plugin>

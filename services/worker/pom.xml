@@ -10,6 +10,10 @@
   </parent>
   <artifactId>worker</artifactId>
 
+  <properties>
+    <forkCount>${berth.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>function-api</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>client</artifactId></dependency>
