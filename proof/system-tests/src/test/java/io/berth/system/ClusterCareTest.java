@@ -114,7 +114,7 @@ class ClusterCareTest {
         final LocalCluster local = LocalCluster.create(oneNode().workers(0));
         local.startNodes();
         local.awaitLeader(LIMIT);
-        final ProcessIdentity node = cluster.node(0).identity().orElseThrow();
+        final ProcessIdentity node = local.node(0).identity().orElseThrow();
         final Thread first = new Thread(local::close, "first");
         first.start();
         eventually(
