@@ -3,6 +3,7 @@ package io.berth.system;
 import static io.berth.system.TestCluster.TENANT;
 import static io.berth.system.TestCluster.eventually;
 import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.productionNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,13 +15,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A {@link BerthClient} sends, receives and runs callbacks on one thread. */
 @Tag("long")
-@Tag("concurrent")
 @Timeout(180)
-@ExtendWith(SharedCluster.class)
 class BerthClientThreadTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
@@ -28,17 +26,21 @@ class BerthClientThreadTest {
     private static final Duration TOO_LONG = Duration.ofSeconds(7);
 
     @Test
-    void shouldServeCallsAfterACallbackThatTookTooLongOrInterruptedItsThread(
-            final TestCluster cluster) throws Exception {
-        cluster.createFunction("brief", Duration.ofSeconds(5));
-        call(cluster).get(1, TimeUnit.MINUTES);
+    void shouldServeCallsAfterACallbackThatTookTooLongOrInterruptedItsThread() throws Exception {
+        // With patient timeouts, the client's session would outlast the callback.
+        try (TestCluster cluster = TestCluster.of(productionNodes())) {
+            cluster.createFunction("brief", Duration.ofSeconds(5));
+            call(cluster).get(1, TimeUnit.MINUTES);
 
-        call(cluster).thenRun(BerthClientThreadTest::holdUp).get(1, TimeUnit.MINUTES);
-        assertTrue(call(cluster).get(1, TimeUnit.MINUTES));
+            call(cluster).thenRun(BerthClientThreadTest::holdUp).get(1, TimeUnit.MINUTES);
+            assertTrue(call(cluster).get(1, TimeUnit.MINUTES));
 
-        call(cluster).thenRun(() -> Thread.currentThread().interrupt()).get(1, TimeUnit.MINUTES);
-        assertTrue(call(cluster).get(1, TimeUnit.MINUTES));
-        cluster.assertSound();
+            call(cluster)
+                    .thenRun(() -> Thread.currentThread().interrupt())
+                    .get(1, TimeUnit.MINUTES);
+            assertTrue(call(cluster).get(1, TimeUnit.MINUTES));
+            cluster.assertSound();
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.berth.system;
 
 import static io.berth.system.TestCluster.TENANT;
+import static io.berth.system.TestCluster.threeNodes;
 import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,15 +22,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Java function from a jar, called through the whole path. */
 @Tag("long")
 @Tag("concurrent")
-@ExtendWith(SharedCluster.class)
 class HandlerFunctionTest {
     private static final String SOURCE =
             """
@@ -47,8 +47,11 @@ class HandlerFunctionTest {
 
     @TempDir Path directory;
 
+    /** Three nodes, because the test compares their digests. */
+    @AutoClose private final TestCluster cluster = TestCluster.of(threeNodes());
+
     @Test
-    void shouldReturnFailAndTimeOutAsTheHandlerDoes(final TestCluster cluster) throws Exception {
+    void shouldReturnFailAndTimeOutAsTheHandlerDoes() throws Exception {
         final Path jar = jar();
         cluster.createFunction(
                 new FunctionSettings(
@@ -64,27 +67,26 @@ class HandlerFunctionTest {
                         100));
         final byte[] large = new byte[65_536];
         Arrays.fill(large, (byte) 7);
-        final InvocationResult echoed = call(cluster, large);
+        final InvocationResult echoed = call(large);
         assertTrue(echoed.isOk(), echoed::toString);
         assertArrayEquals(large, echoed.payload());
 
-        final InvocationResult failed = call(cluster, new byte[4]);
+        final InvocationResult failed = call(new byte[4]);
         assertEquals(ClientEnd.RAN, failed.end());
         assertEquals(EndReason.FUNCTION_ERROR, failed.reason());
         assertHas(failed.text(), "four");
 
-        final InvocationResult late = call(cluster, new byte[5]);
+        final InvocationResult late = call(new byte[5]);
         assertEquals(ClientEnd.RAN, late.end());
         assertEquals(EndReason.TIMED_OUT, late.reason());
 
         // The sandbox that timed out is not used again; another one is.
-        assertTrue(call(cluster, "Ada".getBytes(StandardCharsets.UTF_8)).isOk());
+        assertTrue(call("Ada".getBytes(StandardCharsets.UTF_8)).isOk());
         cluster.awaitNothingHeld();
         cluster.assertSound();
     }
 
-    private static InvocationResult call(final TestCluster cluster, final byte[] payload)
-            throws Exception {
+    private InvocationResult call(final byte[] payload) throws Exception {
         return cluster.client()
                 .invoke(
                         TENANT + "/echo",

@@ -2,7 +2,7 @@ package io.berth.system;
 
 import static io.berth.system.TestCluster.TENANT;
 import static io.berth.system.TestCluster.eventually;
-import static io.berth.system.TestCluster.oneNode;
+import static io.berth.system.TestCluster.productionNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.berth.client.CallListener;
@@ -37,7 +37,7 @@ class PausedClientTest {
 
     @Test
     void shouldHearResultsThatHaveComeBeforeItJudgesDeadlines() {
-        try (TestCluster cluster = TestCluster.of(oneNode())) {
+        try (TestCluster cluster = TestCluster.of(productionNodes())) {
             cluster.createFunction(FUNCTION, Duration.ofSeconds(10));
             try (InvokeClient client =
                     InvokeClient.connect(

@@ -89,7 +89,7 @@ class PerSandboxTest {
         final int perSandbox = 4;
         DrillAssert.assertPasses(
                 WorkerDrills.stallPastGrace(Duration.ofMillis(7_500)),
-                new DrillSettings("patient", 60, 1, 3, 3, 0, null, false, perSandbox, true),
+                new DrillSettings("default", 60, 1, 3, 3, 0, null, false, perSandbox, true),
                 null);
     }
 

@@ -36,8 +36,11 @@ class ReconnectTest {
 
     @Test
     void shouldKeepAClientThatIsBackBeforeItsOldSessionCloses() {
+        // The older session must be closed because it is superseded, and not because it is silent.
         final LocalClusterContext context =
-                threeNodes().nodeProperty("berth.cell.client.grace", "2s");
+                threeNodes()
+                        .nodeProperty("berth.cell.client.grace", "2s")
+                        .nodeProperty("berth.session.timeout", "10m");
         try (TestCluster cluster = TestCluster.of(context);
                 MediaDriver driver = RawSession.launchDriver();
                 RawSession older = new RawSession(driver, cluster.ingress());

@@ -1,7 +1,7 @@
 package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
-import static io.berth.system.TestCluster.threeNodes;
+import static io.berth.system.TestCluster.productionNodes;
 
 import io.berth.proof.drill.ClientDrills;
 import io.berth.proof.drill.WorkerDrills;
@@ -25,7 +25,7 @@ class WorkerLossTest {
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.of(threeNodes().workers(3).records(true));
+        cluster = TestCluster.of(productionNodes().workers(3).records(true));
     }
 
     @Test
@@ -49,7 +49,7 @@ class WorkerLossTest {
     void shouldFreeTheSlotsOfAKilledClientAfterItsGrace() {
         assertPasses(
                 ClientDrills.kill(Duration.ofSeconds(3), Duration.ofSeconds(3)),
-                new DrillSettings("patient", RATE, 1, 3, 1, 5, null, false, 1, false),
+                new DrillSettings("default", RATE, 1, 3, 1, 5, null, false, 1, false),
                 null);
     }
 }

@@ -52,7 +52,6 @@ import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
 
 /** AWS's own clients on a cluster with an event store. The last test stops the store. */
 @Tag("long")
-@Tag("concurrent")
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EventClientsTest {
@@ -261,7 +260,9 @@ class EventClientsTest {
     @Order(Integer.MAX_VALUE)
     void shouldDeleteAFunctionWithoutWaitingForAStoreThatIsDown() {
         cluster.local().eventMembers().get(0).stop(Harness.LIMIT);
+        final long beganNs = System.nanoTime();
         sdk.deleteFunction(function -> function.functionName("source"));
+        assertTrue(Harness.msSince(beganNs) < 10_000, "it waited for the store's timeout");
 
         // The front end warns when it gives up on the store, which must be after its response.
         final Path log = cluster.frontEnd(0).logFile();
