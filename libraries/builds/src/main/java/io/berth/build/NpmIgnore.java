@@ -166,7 +166,7 @@ public final class NpmIgnore {
                                 excludes != isReversed,
                                 isOnlyForEnvFiles));
             } catch (final BuildFailure invalid) {
-                // npm also goes on without such a pattern.
+                // npm also ignores an invalid pattern.
             }
         }
     }

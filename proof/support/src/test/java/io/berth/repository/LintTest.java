@@ -33,6 +33,6 @@ class LintTest {
     private void check(final String tool) {
         final Output lint = Program.of("bash ../../config/lint", tool).run();
         assumeFalse(lint.code() == NOT_INSTALLED, lint::text);
-        assertEquals(0, lint.code(), lint.text() + "config/lint --fix mends the layout");
+        assertEquals(0, lint.code(), lint.text() + "config/lint --fix corrects the layout");
     }
 }
