@@ -108,6 +108,8 @@
     <berth.forks>2</berth.forks>
     <!-- The profile "coverage" sets this to its agent. -->
     <berth.agent/>
+    <!-- The profile "linux-x86-64" sets this, because other systems refuse the option. -->
+    <berth.huge.pages/>
     <berth.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</berth.opens>
   </properties>
 
@@ -218,7 +220,7 @@
           <artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version>
           <configuration>
             <!-- Most code runs too shortly in a test to be worth the second compiler, which took a third of the time. -->
-            <argLine>@{berth.agent} ${berth.opens} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>@{berth.agent} ${berth.opens} ${berth.huge.pages} -Xmx1g -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Most processes of a test end before a warm-up would pay. The installed ones keep theirs. -->
             <environmentVariables>
@@ -332,7 +334,11 @@
         <os><name>linux</name><arch>amd64</arch></os>
         <file><missing>/lib/ld-musl-x86_64.so.1</missing></file>
       </activation>
-      <properties><rocksdb.classifier>linux64</rocksdb.classifier></properties>
+      <properties>
+        <rocksdb.classifier>linux64</rocksdb.classifier>
+        <!-- A short-lived JVM spends a tenth of its CPU time on small pages. A host without huge pages needs no warning. -->
+        <berth.huge.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</berth.huge.pages>
+      </properties>
     </profile>
     <profile>
       <!-- Runs only the tests tagged "long". -->
