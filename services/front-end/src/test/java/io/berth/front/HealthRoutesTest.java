@@ -2,13 +2,12 @@ package io.berth.front;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
 import io.berth.metrics.Samples;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,7 @@ class HealthRoutesTest implements Healthy {
     private volatile long nowNs;
     private volatile boolean hasLeader = true;
     private final HealthRoutes health = new HealthRoutes(this, () -> hasLeader, () -> nowNs);
-    private Served served;
+    @AutoClose private Served served;
 
     @Override
     public void collect(final Samples samples) {}
@@ -27,12 +26,7 @@ class HealthRoutesTest implements Healthy {
     void serve() throws IOException {
         final Routes routes = new Routes();
         health.addTo(routes);
-        served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
-    }
-
-    @AfterEach
-    void close() {
-        served.close();
+        served = new Served(routes);
     }
 
     private String get(final String path) throws IOException {

@@ -14,19 +14,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
-import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 
 /** Signatures are made by the signer of AWS's SDK. */
 class GatesTest {
@@ -38,7 +34,7 @@ class GatesTest {
 
     @TempDir Path directory;
     private AccessKeys keys;
-    private Served served;
+    @AutoClose private Served served;
 
     private void serve(final Authenticator gate) throws IOException {
         final Routes routes = new Routes();
@@ -66,11 +62,6 @@ class GatesTest {
         return keys.add("shop");
     }
 
-    @AfterEach
-    void end() {
-        served.close();
-    }
-
     private static String signed(final AccessKey key, final long laterS, final String service) {
         return signed(key, laterS, service, TARGET, true);
     }
@@ -82,43 +73,19 @@ class GatesTest {
             final String target,
             final boolean encodesPath) {
         final SdkHttpRequest request =
-                AwsV4HttpSigner.create()
-                        .sign(
-                                sign ->
-                                        sign.identity(
-                                                        AwsCredentialsIdentity.create(
-                                                                key.id(), key.secret()))
-                                                .request(
-                                                        SdkHttpRequest.builder()
-                                                                .method(SdkHttpMethod.POST)
-                                                                .uri(
-                                                                        "http://localhost:9000"
-                                                                                + target)
-                                                                .putHeader("X-Note", "two  blanks")
-                                                                .build())
-                                                .payload(
-                                                        ContentStreamProvider.fromUtf8String("[1]"))
-                                                .putProperty(
-                                                        AwsV4HttpSigner.SERVICE_SIGNING_NAME,
-                                                        service)
-                                                .putProperty(
-                                                        AwsV4HttpSigner.REGION_NAME, "eu-west-1")
-                                                .putProperty(
-                                                        AwsV4HttpSigner.DOUBLE_URL_ENCODE,
-                                                        encodesPath)
-                                                .putProperty(
-                                                        AwsV4HttpSigner.SIGNING_CLOCK,
-                                                        Clock.fixed(
-                                                                NOW.plusSeconds(laterS),
-                                                                ZoneOffset.UTC)))
-                        .request();
-        final List<String> headers = new ArrayList<>();
-        request.forEachHeader((name, values) -> headers.add(name + ": " + values.get(0)));
+                SdkHttpRequest.builder()
+                        .method(SdkHttpMethod.POST)
+                        .uri("http://localhost:9000" + target)
+                        .putHeader("X-Note", "two  blanks")
+                        .build();
+        final Clock clock = Clock.fixed(NOW.plusSeconds(laterS), ZoneOffset.UTC);
+        final List<String> headers =
+                new SdkSigner(key, service, clock, encodesPath).headersOf(request, "[1]");
         return Peer.request("POST " + target, "[1]", headers.toArray(String[]::new));
     }
 
     private String answerTo(final String request) throws IOException {
-        return served.connect().send(request).answer().summary();
+        return served.send(request).answer().summary();
     }
 
     @Test

@@ -6,27 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.catalog.StoredFunction.Recursion;
-import io.berth.client.InvokeOptions;
 import io.berth.events.NewEvent;
 import io.berth.events.Outcome;
 import io.berth.events.Target;
-import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
-import io.berth.front.invoke.InvokeRoutes;
 import io.berth.front.invoke.RecursionGuard;
 import io.berth.front.invoke.RecursionPolicies;
-import io.berth.front.invoke.Streams;
 import io.berth.front.lookup.LeaderWatch;
-import io.berth.front.trace.Tracer;
 import io.berth.wire.TraceHeader;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +34,7 @@ class AsyncInvokeTest {
 
     private final List<NewEvent> events = new CopyOnWriteArrayList<>();
     private volatile Outcome outcome = Outcome.OK;
-    private Served served;
+    @AutoClose private Served served;
 
     @BeforeEach
     void serve() throws IOException {
@@ -49,19 +44,8 @@ class AsyncInvokeTest {
                         new RecursionPolicies(any -> Recursion.TERMINATE, LeaderWatch.OFF),
                         (call, result, text) -> {});
         final Routes routes = new Routes();
-        new InvokeRoutes(
-                        guard,
-                        new Streams(guard, 1 << 20),
-                        InvokeOptions.defaults(),
-                        any -> true,
-                        Tracer.OFF)
-                .addTo(routes, new AsyncInvoke(this::submit, guard));
-        served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
-    }
-
-    @AfterEach
-    void end() {
-        served.close();
+        Served.invokeRoutes(guard).addTo(routes, new AsyncInvoke(this::submit, guard));
+        served = new Served(routes);
     }
 
     private CompletableFuture<Outcome> submit(final NewEvent event) {

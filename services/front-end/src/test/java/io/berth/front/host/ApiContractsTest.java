@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +41,7 @@ class ApiContractsTest {
                     false,
                     Cors.NO_MAX_AGE);
 
-    private ServedHosts front;
+    @AutoClose private ServedHosts front;
 
     @BeforeEach
     void serve() throws IOException {
@@ -49,11 +49,6 @@ class ApiContractsTest {
         front.results.put(
                 "auth",
                 "{'principalId':'ann','policyDocument':{'Statement':{'Effect':'Allow','Action':'*','Resource':'*'}}}");
-    }
-
-    @AfterEach
-    void end() {
-        front.close();
     }
 
     private void put(final ApiKind api, final HttpRoute... routes) {
@@ -240,7 +235,6 @@ class ApiContractsTest {
     void shouldStateTheLengthOfAChunkedBody() throws IOException {
         put(ApiKind.REST, open(PayloadFormat.V1));
         front.served
-                .connect()
                 .send(
                         "POST /a HTTP/1.1\r\nHost: "
                                 + HOST

@@ -1,5 +1,6 @@
 package io.berth.front.host;
 
+import static io.berth.front.host.ServedHosts.protectedRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +16,7 @@ import io.berth.routes.Site;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,16 +26,11 @@ class AuthorizersTest implements HeaderAuthenticator {
     private static final String ARN = "arn:aws:execute-api:us-east-1:000000000000:web/$default/";
     private static final String TOKEN = "Authorization: Bearer a";
 
-    private ServedHosts front;
+    @AutoClose private ServedHosts front;
 
     @BeforeEach
     void serve() throws IOException {
         front = new ServedHosts(Hosts.LOCAL, this);
-    }
-
-    @AfterEach
-    void end() {
-        front.close();
     }
 
     private void protect(final PayloadFormat format, final Authorizer authorizer) {
@@ -43,19 +39,8 @@ class AuthorizersTest implements HeaderAuthenticator {
 
     private void protect(
             final String path, final PayloadFormat format, final Authorizer authorizer) {
-        front.put(
-                "shop",
-                Site.empty("web")
-                        .withRoutes(
-                                List.of(
-                                        new HttpRoute(
-                                                "ANY",
-                                                path,
-                                                "f",
-                                                format,
-                                                authorizer,
-                                                null,
-                                                false))));
+        final HttpRoute route = protectedRoute("ANY", path, format, authorizer);
+        front.put("shop", Site.empty("web").withRoutes(List.of(route)));
     }
 
     private static Authorizer lambda(final Authorizer.Style style, final int cacheS) {
@@ -200,15 +185,8 @@ class AuthorizersTest implements HeaderAuthenticator {
     void shouldKeepProtectedRequestsFromAPublicCatchAllRoute(final String line, final int status)
             throws IOException {
         final HttpRoute open = new HttpRoute("ANY", "/{proxy+}", "f", PayloadFormat.V2);
-        final HttpRoute admin =
-                new HttpRoute(
-                        "GET",
-                        "/admin/{proxy+}",
-                        "f",
-                        PayloadFormat.V2,
-                        lambda(Authorizer.Style.SIMPLE, 0),
-                        null,
-                        false);
+        final Authorizer simple = lambda(Authorizer.Style.SIMPLE, 0);
+        final HttpRoute admin = protectedRoute("GET", "/admin/{proxy+}", PayloadFormat.V2, simple);
         front.put("shop", Site.empty("web").withApi(ApiKind.HTTP).withRoutes(List.of(open, admin)));
         assertEquals(status, statusOf(line, "Accept: */*"));
         assertEquals(status == 200 ? List.of("f") : List.of(), called());

@@ -1,5 +1,7 @@
 package io.berth.front.host;
 
+import static io.berth.front.host.ServedHosts.PUBLIC_URL;
+import static io.berth.front.host.ServedHosts.protectedRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,7 +23,6 @@ import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
 import io.berth.front.page.HttpPage;
 import io.berth.front.url.FunctionUrl;
-import io.berth.front.url.UrlSettings;
 import io.berth.json.Json;
 import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
@@ -34,7 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +49,7 @@ class CountedRoutesTest {
     private volatile long nowMs;
     private volatile Request last;
     private final HttpFigures figures = new HttpFigures(MAX_SERIES, () -> nowMs, System::nanoTime);
-    private ServedHosts front;
+    @AutoClose private ServedHosts front;
 
     @BeforeEach
     void serve() throws IOException {
@@ -62,20 +63,15 @@ class CountedRoutesTest {
                                             last = request;
                                             figures.count(request, status, tookNs);
                                         }));
-        put("shop", List.of(route("/items/{id}", "f:live")));
-    }
-
-    @AfterEach
-    void end() {
-        front.close();
+        put("shop", route("/items/{id}", "f:live"));
     }
 
     private static HttpRoute route(final String path, final String function) {
         return new HttpRoute("GET", path, function, PayloadFormat.V2);
     }
 
-    private void put(final String tenant, final List<HttpRoute> routes) {
-        front.put(tenant, new Site("web", "", List.of(), Site.Stage.DEFAULT, routes));
+    private void put(final String tenant, final HttpRoute... routes) {
+        front.put(tenant, new Site("web", "", List.of(), Site.Stage.DEFAULT, List.of(routes)));
     }
 
     private List<String> counted(final HttpQuery query) {
@@ -134,23 +130,12 @@ class CountedRoutesTest {
 
     @Test
     void shouldCountTheGatewaysOwnResponses() throws IOException {
-        put(
-                "shop",
-                List.of(
-                        new HttpRoute(
-                                "GET",
-                                "/a",
-                                "f",
-                                PayloadFormat.V2,
-                                new Authorizer.Closed("no"),
-                                null,
-                                false)));
+        put("shop", protectedRoute("GET", "/a", PayloadFormat.V2, new Authorizer.Closed("no")));
         assertEquals(403, front.ask("GET /a", "").status());
         assertEquals(404, front.ask("GET /b", "").status());
         assertEquals(
                 413,
                 front.served
-                        .connect()
                         .send(
                                 "GET /a HTTP/1.1\r\nHost: web.shop.localhost\r\nContent-Length: 99999999\r\n\r\n")
                         .head()
@@ -165,8 +150,7 @@ class CountedRoutesTest {
         final FunctionUrl url =
                 new FunctionUrl(
                         new FunctionName("shop", "f").withQualifier("live"), "0".repeat(32));
-        front.put(
-                "shop", "f", new HostContent.OfUrl(url, new UrlSettings(true, false, null), false));
+        front.put("shop", "f", new HostContent.OfUrl(url, PUBLIC_URL, false));
         front.served.ask("GET /", "", "Host: f.shop.localhost");
         front.served.ask("GET " + url.path() + "/", "", "Host: localhost");
         front.served.ask("GET /url/shop/g/" + "1".repeat(32) + "/", "", "Host: localhost");
@@ -177,15 +161,7 @@ class CountedRoutesTest {
     void shouldCountAStreamThatIsCutOffAsAServerError() throws IOException {
         put(
                 "shop",
-                List.of(
-                        new HttpRoute(
-                                "GET",
-                                "/s",
-                                "f",
-                                PayloadFormat.V2,
-                                Authorizer.PUBLIC,
-                                null,
-                                true)));
+                new HttpRoute("GET", "/s", "f", PayloadFormat.V2, Authorizer.PUBLIC, null, true));
         for (final String result : List.of("1", "!{}")) {
             front.results.put("f", result);
             final Peer peer = front.served.connect();
@@ -211,8 +187,12 @@ class CountedRoutesTest {
     @Test
     void shouldGiveUpRoutesBeforeVersionsAndLeaveRoomForOtherTenants() throws IOException {
         final int routes = 2 * MAX_SERIES + 3;
-        put("shop", IntStream.range(0, routes).mapToObj(i -> route("/" + i, "f" + i)).toList());
-        put("blog", List.of(route("/", "b")));
+        put(
+                "shop",
+                IntStream.range(0, routes)
+                        .mapToObj(i -> route("/" + i, "f" + i))
+                        .toArray(HttpRoute[]::new));
+        put("blog", route("/", "b"));
         for (int i = 0; i < routes; i++) {
             front.ask("GET /" + i, "");
         }
@@ -283,7 +263,7 @@ class CountedRoutesTest {
     @Test
     void shouldShowTheConsoleItsTenantsFiguresOfThisFrontEndWithoutALeader() throws IOException {
         front.tenants.add(Set.of("default"));
-        put("default", List.of(route("/", "d")));
+        put("default", route("/", "d"));
         front.results.put("d", "{'statusCode':503}");
         front.served.ask("GET /", "", "Host: web.default.localhost");
         front.ask("GET /items/1", "");
@@ -294,7 +274,7 @@ class CountedRoutesTest {
                             throw new IOException("no leader");
                         })
                 .addTo(routes);
-        try (Served console = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY)) {
+        try (Served console = new Served(routes)) {
             final JsonNode page = get(console, "/page/http");
             for (final String at :
                     List.of(

@@ -1,5 +1,6 @@
 package io.berth.front.host;
 
+import static io.berth.front.host.ServedHosts.protectedRoute;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -18,7 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,18 +39,14 @@ class GatewayTest {
                     List.of(),
                     true,
                     60);
+    private static final Authorizer CLOSED = new Authorizer.Closed("JWT");
     private static final String ORIGIN = "Origin: https://www.a.test";
 
-    private ServedHosts front;
+    @AutoClose private ServedHosts front;
 
     @BeforeEach
     void serve() throws IOException {
         front = new ServedHosts(Hosts.LOCAL, new LoopbackAuthenticator());
-    }
-
-    @AfterEach
-    void end() {
-        front.close();
     }
 
     private void put(final HttpRoute... routes) {
@@ -218,15 +215,7 @@ class GatewayTest {
 
     @Test
     void shouldAnswerPreflightsWithoutTheAuthorizerAndLetOriginsReadRefusals() throws IOException {
-        put(
-                new HttpRoute(
-                        "PUT",
-                        "/",
-                        "f",
-                        PayloadFormat.V2,
-                        new Authorizer.Closed("JWT"),
-                        CORS,
-                        false));
+        put(new HttpRoute("PUT", "/", "f", PayloadFormat.V2, CLOSED, CORS, false));
         final Peer.Answer preflight =
                 front.ask("OPTIONS /", "", ORIGIN, "Access-Control-Request-Method: PUT");
         assertEquals(
@@ -264,19 +253,11 @@ class GatewayTest {
             })
     void shouldNotLetACatchAllRouteServeAClosedOne(final String line) throws IOException {
         put(
-                new HttpRoute(
-                        "GET",
-                        "/admin",
-                        "f",
-                        PayloadFormat.V2,
-                        new Authorizer.Closed("JWT"),
-                        null,
-                        false),
+                protectedRoute("GET", "/admin", PayloadFormat.V2, CLOSED),
                 new HttpRoute("ANY", "$default", "f", PayloadFormat.V2));
         assertEquals(
                 line.contains("..") ? 400 : 403,
                 front.served
-                        .connect()
                         .send(Peer.request(line, "", "Host: web.shop.localhost"))
                         .head()
                         .status());

@@ -1,5 +1,6 @@
 package io.berth.front.host;
 
+import static io.berth.front.host.ServedHosts.PUBLIC_URL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +14,6 @@ import io.berth.front.http.LambdaError;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Request;
 import io.berth.front.url.FunctionUrl;
-import io.berth.front.url.UrlSettings;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +37,7 @@ class HostsTest implements Authenticator {
 
     @TempDir Path directory;
     private Hosts hosts;
-    private ServedHosts front;
+    @AutoClose private ServedHosts front;
 
     @BeforeEach
     void serve() throws IOException {
@@ -61,11 +61,6 @@ class HostsTest implements Authenticator {
                                 "free.example"));
         front.put("shop", claimsAll);
         front.put("blog", claimsAll);
-    }
-
-    @AfterEach
-    void end() {
-        front.close();
     }
 
     @Override
@@ -228,17 +223,11 @@ class HostsTest implements Authenticator {
     @Test
     void shouldServeAFunctionUrlAtTheRootOfItsHostUnlessOnlyItsPathProtectsIt() throws IOException {
         final FunctionUrl url = new FunctionUrl(new FunctionName("shop", "", "g", null), "1");
-        front.put(
-                "shop",
-                "web",
-                new HostContent.OfUrl(url, new UrlSettings(true, false, null), false));
+        front.put("shop", "web", new HostContent.OfUrl(url, PUBLIC_URL, false));
         assertNull(front.ask("GET /a/b", "").headers().get("Content-Security-Policy"));
         assertEquals(
                 List.of("/a/b", ""), front.fields(0, "/rawPath", "/headers/x-forwarded-prefix"));
-        front.put(
-                "shop",
-                "web",
-                new HostContent.OfUrl(url, new UrlSettings(true, false, null), true));
+        front.put("shop", "web", new HostContent.OfUrl(url, PUBLIC_URL, true));
         assertEquals(404, front.ask("GET /a/b", "").status());
     }
 

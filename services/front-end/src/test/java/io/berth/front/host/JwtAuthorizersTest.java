@@ -30,8 +30,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,25 +43,16 @@ class JwtAuthorizersTest {
     private static final String UNAUTHORIZED = "401 {\"message\":\"Unauthorized\"}";
     private static final String AUTHORIZER = "/requestContext/authorizer";
 
-    private static OpenIdProvider provider;
-    private static OpenIdProvider stranger;
+    @AutoClose private static OpenIdProvider provider;
+    @AutoClose private static OpenIdProvider stranger;
 
     private volatile long aheadS;
-    private ServedHosts front;
+    @AutoClose private ServedHosts front;
 
     @BeforeAll
     static void startProviders() throws IOException {
         provider = new OpenIdProvider();
         stranger = new OpenIdProvider();
-    }
-
-    @AfterAll
-    static void stopProviders() {
-        for (final OpenIdProvider one : new OpenIdProvider[] {provider, stranger}) {
-            if (one != null) {
-                one.close();
-            }
-        }
     }
 
     @BeforeEach
@@ -80,11 +70,6 @@ class JwtAuthorizersTest {
                                 () -> Instant.now().plusSeconds(aheadS),
                                 line -> {}));
         protect(PayloadFormat.V2, jwt());
-    }
-
-    @AfterEach
-    void end() {
-        front.close();
     }
 
     private static Authorizer.Jwt jwt(final String... scopes) {

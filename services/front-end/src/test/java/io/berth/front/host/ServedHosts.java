@@ -18,6 +18,7 @@ import io.berth.front.http.Peer;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
+import io.berth.front.invoke.ResultDraft;
 import io.berth.front.invoke.Streams;
 import io.berth.front.jwt.TokenVerifier;
 import io.berth.front.lookup.LeaderWatch;
@@ -30,8 +31,10 @@ import io.berth.front.url.UrlSettings;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
 import io.berth.json.Json;
+import io.berth.routes.Authorizer;
+import io.berth.routes.HttpRoute;
+import io.berth.routes.PayloadFormat;
 import io.berth.routes.Site;
-import io.berth.schemas.protocol.PlacementKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,8 @@ import java.util.stream.Stream;
 
 /** A front end with tenants' hosts, whose functions return what a test tells them to. */
 final class ServedHosts implements Invoker, AutoCloseable {
+    static final UrlSettings PUBLIC_URL = new UrlSettings(true, false, null);
+
     final List<Invocation> calls = new CopyOnWriteArrayList<>();
     final List<String> notes = new CopyOnWriteArrayList<>();
 
@@ -107,9 +112,7 @@ final class ServedHosts implements Invoker, AutoCloseable {
         final UrlRoutes urls =
                 new UrlRoutes(
                         new UrlDirectory(
-                                function ->
-                                        new UrlDirectory.Entry(
-                                                "0".repeat(32), new UrlSettings(true, false, null)),
+                                function -> new UrlDirectory.Entry("0".repeat(32), PUBLIC_URL),
                                 LeaderWatch.OFF),
                         http,
                         new Cookies(hosts)::confineOnApi);
@@ -123,6 +126,15 @@ final class ServedHosts implements Invoker, AutoCloseable {
                         gate instanceof LoopbackAuthenticator)
                 .addTo(routes);
         served = new Served(routes, gate, Served.ROOMY, setUp);
+    }
+
+    /** Returns a route to the function {@code f}, without CORS or streaming. */
+    static HttpRoute protectedRoute(
+            final String method,
+            final String path,
+            final PayloadFormat format,
+            final Authorizer authorizer) {
+        return new HttpRoute(method, path, "f", format, authorizer, null, false);
     }
 
     private Set<String> listTenants() {
@@ -196,23 +208,11 @@ final class ServedHosts implements Invoker, AutoCloseable {
                         : refusals.get(call.function().name());
         final EndReason reason = result.startsWith("!") ? EndReason.FUNCTION_ERROR : EndReason.NONE;
         return CompletableFuture.completedFuture(
-                new InvocationResult(
-                        refusal != null ? ClientEnd.NOT_RUN : ClientEnd.RAN,
-                        refusal != null ? refusal : reason,
-                        result.replaceFirst("^!", "").replace('\'', '"').getBytes(UTF_8),
-                        PlacementKind.NONE,
-                        0,
-                        0,
-                        1,
-                        0,
-                        0,
-                        0,
-                        0,
-                        EndReason.NONE,
-                        0,
-                        0,
-                        0,
-                        ""));
+                new ResultDraft()
+                        .build(
+                                refusal != null ? ClientEnd.NOT_RUN : ClientEnd.RAN,
+                                refusal != null ? refusal : reason,
+                                result.replaceFirst("^!", "").replace('\'', '"')));
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class AccessLogTest {
     private final List<String> complaints = new ArrayList<>();
     private Path file;
     private AccessLog accessLog;
-    private Served served;
+    @AutoClose private Served served;
 
     @BeforeEach
     void serve(@TempDir final Path directory) throws IOException {
@@ -41,17 +41,10 @@ class AccessLogTest {
         served =
                 new Served(
                         routes,
-                        new LoopbackAuthenticator(),
-                        Served.ROOMY,
                         server -> {
                             server.logTo(accessLog);
                             server.trust(TrustedProxies.parse("127.0.0.1"));
                         });
-    }
-
-    @AfterEach
-    void end() {
-        served.close();
     }
 
     private static List<String> fields(final String line, final String... names)
@@ -64,7 +57,7 @@ class AccessLogTest {
     void shouldWriteAnEscapedLineForEachResponseAndNoSecret() throws IOException {
         served.ask("POST /url/shop/f/0123/rest?token=secret", "abc");
         served.ask("GET /\"\u009b", "", "User-Agent: \"\\\u00e4");
-        served.connect().send("no request\r\n\r\n").answer();
+        served.send("no request\r\n\r\n").answer();
         accessLog.start();
         accessLog.close();
 

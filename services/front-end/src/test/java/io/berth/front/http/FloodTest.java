@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class FloodTest {
     private final Semaphore held = new Semaphore(0);
     private final CompletableFuture<Integer> connectionsAtFirstRequest = new CompletableFuture<>();
-    private Served served;
+    @AutoClose private Served served;
 
     @BeforeEach
     void serve() throws Exception {
@@ -43,14 +43,9 @@ class FloodTest {
                         new HttpLimits(1_000, 1 << 20, Served.ROOMY.idleNs()));
     }
 
-    @AfterEach
-    void stop() {
-        served.close();
-    }
-
     private void hold(final int calls) throws Exception {
         for (int i = 0; i < calls; i++) {
-            served.connect().send(request("POST /hold", ""));
+            served.send(request("POST /hold", ""));
         }
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.berth.front.access.LoopbackAuthenticator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -77,8 +76,6 @@ class HandshakeTasksTest {
         try (Served served =
                 new Served(
                         new Routes(),
-                        new LoopbackAuthenticator(),
-                        Served.ROOMY,
                         server ->
                                 server.requireTls(
                                         host -> CompletableFuture.completedFuture(context)))) {
@@ -86,13 +83,13 @@ class HandshakeTasksTest {
             served.server.forEachLoop(loop -> pause(loop, resumed));
             try {
                 for (int i = 0; i < 20; i++) {
-                    served.connect().send(hello).close();
+                    served.send(hello).close();
                 }
             } finally {
                 resumed.complete(null);
             }
 
-            served.connect().send(hello).rest();
+            served.send(hello).rest();
 
             assertEquals(1, handshakes.get());
             assertTrue(served.server.drain(TimeUnit.SECONDS.toNanos(30)));

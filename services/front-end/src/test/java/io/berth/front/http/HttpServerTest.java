@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,7 +34,7 @@ class HttpServerTest {
     private final BlockingQueue<CompletableFuture<Response>> held = new LinkedBlockingQueue<>();
     private final BlockingQueue<CompletableFuture<byte[]>> pulled = new LinkedBlockingQueue<>();
     private final CountDownLatch abandoned = new CountDownLatch(1);
-    private Served served;
+    @AutoClose private Served served;
 
     private void serve(final HttpLimits limits) throws IOException {
         routes.addBlocking("POST", "/echo", request -> Response.of(200, null, request.body()));
@@ -74,22 +74,16 @@ class HttpServerTest {
         return Response.of(200, null, text.getBytes(UTF_8));
     }
 
-    @AfterEach
-    void end() {
-        served.close();
-    }
-
     @Test
     void shouldAnswerPipelinedRequestsInTheirOrder() throws Exception {
         serve(Served.ROOMY);
         final Peer peer =
-                served.connect()
-                        .send(
-                                request("POST /hold", "")
-                                        + request("HEAD /name/x", "")
-                                        + request("GET /name/a%3Ab+c/d/e", "")
-                                        + CHUNKED
-                                        + "1\r\na\r\n2\r\nbc\r\n0\r\n\r\n");
+                served.send(
+                        request("POST /hold", "")
+                                + request("HEAD /name/x", "")
+                                + request("GET /name/a%3Ab+c/d/e", "")
+                                + CHUNKED
+                                + "1\r\na\r\n2\r\nbc\r\n0\r\n\r\n");
         held.take().complete(text("first"));
 
         assertEquals("200 first", peer.answer().summary());
@@ -122,9 +116,7 @@ class HttpServerTest {
     void shouldAnswerThePipelinedRequestsOfAPeerThatHasStoppedSending() throws Exception {
         serve(Served.ROOMY);
         final Peer peer =
-                served.connect()
-                        .send(request("POST /hold", "") + request("POST /hold", ""))
-                        .shutDownOutput();
+                served.send(request("POST /hold", "") + request("POST /hold", "")).shutDownOutput();
         // This takes long enough for the server to see the end of the input.
         assertEquals("200 x", served.ask("POST /echo", "x").summary());
         held.take().complete(text("first"));
@@ -147,13 +139,11 @@ class HttpServerTest {
         assertEquals(tooLarge, served.ask("POST /echo", largest + "x").summary());
         assertEquals(
                 tooLarge,
-                served.connect()
-                        .send(CHUNKED + "100001\r\n" + largest + "x\r\n0\r\n\r\n")
+                served.send(CHUNKED + "100001\r\n" + largest + "x\r\n0\r\n\r\n")
                         .answer()
                         .summary());
-        assertEquals(
-                tooLarge, served.connect().send(expecting.formatted(1L << 40)).answer().summary());
-        final Peer peer = served.connect().send(expecting.formatted(1));
+        assertEquals(tooLarge, served.send(expecting.formatted(1L << 40)).answer().summary());
+        final Peer peer = served.send(expecting.formatted(1));
         assertEquals(100, peer.head().status());
         assertEquals("200 x", peer.send("x").answer().summary());
     }
@@ -168,8 +158,7 @@ class HttpServerTest {
                         request("POST /echo", "", "Content-Length: 7"),
                         request("POST /echo", "", "X: " + "x".repeat(17_000)))) {
             assertEquals(
-                    "400 InvalidRequestContentException",
-                    served.connect().send(wrong).answer().summary());
+                    "400 InvalidRequestContentException", served.send(wrong).answer().summary());
         }
         assertEquals(
                 "400 InvalidParameterValueException", served.ask("GET /name/%z", "").summary());
@@ -197,7 +186,7 @@ class HttpServerTest {
     void shouldRefuseLargeBodiesAloneWhileTheirMemoryIsTaken() throws Exception {
         serve(new HttpLimits(100, 2 * MIB, Served.ROOMY.idleNs()));
         final String large = "x".repeat(MIB);
-        final Peer holder = served.connect().send(request("POST /hold", large));
+        final Peer holder = served.send(request("POST /hold", large));
         final CompletableFuture<Response> answer = held.take();
 
         assertEquals(BUSY, served.ask("POST /echo", large).summary());
@@ -210,12 +199,12 @@ class HttpServerTest {
     @Test
     void shouldCutOffPeersThatStandStillButNoCallThatLasts() throws Exception {
         serve(new HttpLimits(100, 64 * MIB, TimeUnit.SECONDS.toNanos(1)));
-        final Peer patient = served.connect().send(request("POST /hold", ""));
+        final Peer patient = served.send(request("POST /hold", ""));
         final CompletableFuture<Response> lasting = held.take();
-        served.connect().send(request("POST /hold", ""));
+        served.send(request("POST /hold", ""));
         held.take().complete(Response.of(200, null, new byte[24 * MIB]));
         final Peer silent = served.connect();
-        final Peer halfWay = served.connect().send(CHUNKED + "fffff\r\n" + "x".repeat(20_000));
+        final Peer halfWay = served.send(CHUNKED + "fffff\r\n" + "x".repeat(20_000));
 
         assertEquals("", silent.rest());
         assertEquals("", halfWay.rest());
@@ -235,7 +224,7 @@ class HttpServerTest {
     @Test
     void shouldCountACallThatGoesOnWithoutItsConnection() throws Exception {
         serve(new HttpLimits(1, MIB, Served.ROOMY.idleNs()));
-        final Peer first = served.connect().send(request("POST /hold", ""));
+        final Peer first = served.send(request("POST /hold", ""));
         final CompletableFuture<Response> call = held.take();
         assertEquals(BUSY, served.ask("POST /echo", "").summary());
 
@@ -268,7 +257,7 @@ class HttpServerTest {
     void shouldAnswerWhatItHasWhenItDrains() throws Exception {
         serve(Served.ROOMY);
         final Peer idle = served.connect();
-        final Peer busy = served.connect().send(request("POST /hold", ""));
+        final Peer busy = served.send(request("POST /hold", ""));
         final CompletableFuture<Response> call = held.take();
         awaitConnections(2);
 
@@ -284,7 +273,7 @@ class HttpServerTest {
     @Test
     void shouldStreamAsItComesAndNeverEndAShortBody() throws Exception {
         serve(Served.ROOMY);
-        final Peer peer = served.connect().send(request("GET /stream", ""));
+        final Peer peer = served.send(request("GET /stream", ""));
         peer.head();
         pulled.take().complete("one".getBytes(UTF_8));
         assertEquals(List.of("3", "one"), List.of(peer.line(), peer.line()));
@@ -299,7 +288,7 @@ class HttpServerTest {
     @Test
     void shouldAskForNoMoreThanItsPeerReads() throws Exception {
         serve(Served.ROOMY);
-        final Peer peer = served.connect().send(request("GET /stream", ""));
+        final Peer peer = served.send(request("GET /stream", ""));
         peer.head();
         pulled.take().complete(new byte[64 * MIB]);
         peer.line();
@@ -312,7 +301,7 @@ class HttpServerTest {
     @Test
     void shouldAnswerASlowRequestOfAPeerThatHasStoppedSending() throws Exception {
         serve(Served.ROOMY);
-        final Peer peer = served.connect().send(request("POST /hold", "")).shutDownOutput();
+        final Peer peer = served.send(request("POST /hold", "")).shutDownOutput();
         // This takes long enough for the server to see the end of the input.
         assertEquals("200 x", served.ask("POST /echo", "x").summary());
         held.take().complete(text("late"));

@@ -1,19 +1,14 @@
 package io.berth.front.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.berth.client.InvocationResult;
-import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.access.LoopbackAuthenticator;
-import io.berth.front.invoke.InvokeRoutes;
-import io.berth.front.invoke.Streams;
-import io.berth.front.trace.Tracer;
+import io.berth.front.invoke.ResultDraft;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
 import io.berth.schemas.protocol.PlacementKind;
@@ -34,24 +29,7 @@ class InvokeAllocationTest implements Invoker {
                     "POST /2015-03-31/functions/orders/invocations",
                     "{\"name\":\"a\"}",
                     "Host: localhost");
-    private static final InvocationResult RESULT =
-            new InvocationResult(
-                    ClientEnd.RAN,
-                    EndReason.NONE,
-                    "42".getBytes(UTF_8),
-                    PlacementKind.WARM,
-                    0,
-                    0,
-                    1,
-                    0,
-                    0,
-                    0,
-                    0,
-                    EndReason.NONE,
-                    0,
-                    0,
-                    0,
-                    "");
+    private static final InvocationResult RESULT = warmResult();
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -59,6 +37,12 @@ class InvokeAllocationTest implements Invoker {
     private final long[] allocated = new long[CALLS];
 
     private volatile int calls;
+
+    private static InvocationResult warmResult() {
+        final ResultDraft draft = new ResultDraft();
+        draft.placementKind = PlacementKind.WARM;
+        return draft.build(ClientEnd.RAN, EndReason.NONE, "42");
+    }
 
     @Override
     public CompletableFuture<InvocationResult> invoke(final Invocation call) {
@@ -75,14 +59,8 @@ class InvokeAllocationTest implements Invoker {
     @Test
     void shouldAllocateLittleFromOneRequestToTheNext() throws IOException {
         final Routes routes = new Routes();
-        new InvokeRoutes(
-                        this,
-                        new Streams(this, 1 << 20),
-                        InvokeOptions.defaults(),
-                        any -> true,
-                        Tracer.OFF)
-                .addTo(routes);
-        try (Served served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY)) {
+        Served.invokeRoutes(this).addTo(routes);
+        try (Served served = new Served(routes)) {
             final Peer peer = served.connect();
             for (int i = 0; i < CALLS; i++) {
                 assertEquals("200 42", peer.send(REQUEST).answer().summary());

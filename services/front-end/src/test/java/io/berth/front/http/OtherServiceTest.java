@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.front.access.AccessKeys;
 import io.berth.front.access.KeyAuthenticator;
-import io.berth.front.access.LoopbackAuthenticator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +23,8 @@ class OtherServiceTest {
     private static final String CODE = "EndpointNotConfigured";
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded";
 
-    private static Served open;
-    private static Served withKeys;
+    @AutoClose private static Served open;
+    @AutoClose private static Served withKeys;
 
     @BeforeAll
     static void serve(@TempDir final Path directory) throws IOException {
@@ -40,15 +39,9 @@ class OtherServiceTest {
                 .open()
                 .runsFunction()
                 .admittedBy(head -> CompletableFuture.failedFuture(LambdaError.denied("")));
-        open = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
+        open = new Served(routes);
         final AccessKeys keys = AccessKeys.loadOrMake(directory.resolve("access.keys"));
         withKeys = new Served(routes, new KeyAuthenticator(keys, Clock.systemUTC()), Served.ROOMY);
-    }
-
-    @AfterAll
-    static void end() {
-        open.close();
-        withKeys.close();
     }
 
     private static String[] headers(final String text) {

@@ -1,5 +1,11 @@
 package io.berth.front.http;
 
+import io.berth.client.InvokeOptions;
+import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.front.invoke.InvokeRoutes;
+import io.berth.front.invoke.Streams;
+import io.berth.front.trace.Tracer;
+import io.berth.invoker.Invoker;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -20,6 +26,15 @@ public final class Served implements AutoCloseable {
     private final List<Peer> peers = new ArrayList<>();
     private final int port;
 
+    /** Serves the routes without keys, and with limits that no test reaches. */
+    public Served(final Routes routes) throws IOException {
+        this(routes, any -> {});
+    }
+
+    Served(final Routes routes, final Consumer<HttpServer> setUp) throws IOException {
+        this(routes, new LoopbackAuthenticator(), ROOMY, setUp);
+    }
+
     public Served(final Routes routes, final Authenticator gate, final HttpLimits limits)
             throws IOException {
         this(routes, gate, limits, any -> {});
@@ -34,6 +49,16 @@ public final class Served implements AutoCloseable {
         server = new HttpServer(routes, gate, limits, log::add);
         setUp.accept(server);
         port = server.listen(new InetSocketAddress("127.0.0.1", 0));
+    }
+
+    /** Returns the Invoke routes without tracing, for which every function exists. */
+    public static InvokeRoutes invokeRoutes(final Invoker invoker) {
+        return new InvokeRoutes(
+                invoker,
+                new Streams(invoker, 1 << 20),
+                InvokeOptions.defaults(),
+                any -> true,
+                Tracer.OFF);
     }
 
     public Peer connect() throws IOException {
@@ -52,6 +77,11 @@ public final class Served implements AutoCloseable {
         try (Peer peer = connect()) {
             return peer.send(Peer.request(line, body, headers)).answer();
         }
+    }
+
+    /** Sends these bytes on a new connection, which stays open. */
+    public Peer send(final String text) throws IOException {
+        return connect().send(text);
     }
 
     @Override

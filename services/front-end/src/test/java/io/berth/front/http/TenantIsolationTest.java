@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.berth.concurrent.TenantPool;
-import io.berth.concurrent.TenantShares;
 import io.berth.errors.Failure;
 import io.berth.testing.Eventually;
 import java.io.IOException;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** One tenant, or a peer without one, takes all that it can get, and another is still served. */
 @Timeout(60)
-class TenantIsolationTest implements Authenticator {
+class TenantIsolationTest implements HeaderAuthenticator {
     private static final int MIB = 1 << 20;
     private static final String A = "Tenant: a";
     private static final String B = "Tenant: b";
@@ -35,11 +34,6 @@ class TenantIsolationTest implements Authenticator {
     private final Semaphore blocked = new Semaphore(0);
     private Served served;
     private Traffic traffic;
-
-    @Override
-    public String admit(final Request request) {
-        return request.headers().get("Tenant", TenantShares.NO_TENANT);
-    }
 
     @Override
     public Caller identify(final Request request) {
@@ -76,7 +70,7 @@ class TenantIsolationTest implements Authenticator {
     private void stall(final int length, final String... headers) throws IOException {
         final long before = traffic.bodyBytes.total();
         final String whole = request("POST /echo", "x".repeat(length), headers);
-        served.connect().send(whole.substring(0, whole.length() - 1));
+        served.send(whole.substring(0, whole.length() - 1));
         await(() -> traffic.bodyBytes.total() >= before + length - 1);
     }
 
@@ -86,7 +80,7 @@ class TenantIsolationTest implements Authenticator {
         stall(MIB / 4);
         assertEquals(429, served.ask("POST /echo", BODY).status());
         stall(MIB, A);
-        served.connect().send(request("POST /hold", "x".repeat(MIB), A));
+        served.send(request("POST /hold", "x".repeat(MIB), A));
         await(() -> traffic.bodyBytes.total() >= 2 * MIB);
 
         assertEquals(429, served.ask("POST /echo", BODY, A).status());
@@ -96,7 +90,7 @@ class TenantIsolationTest implements Authenticator {
     @Test
     void shouldServeATenantBesideResponsesThatAreNotRead() throws Exception {
         serve(100, 32 * MIB);
-        final Peer slow = served.connect().send(request("POST /hold", "", A));
+        final Peer slow = served.send(request("POST /hold", "", A));
         held.take().complete(Response.of(200, null, new byte[32 * MIB]));
         assertEquals(200, slow.head().status());
 
@@ -108,7 +102,7 @@ class TenantIsolationTest implements Authenticator {
     void shouldKeepConnectionsAndRequestsForEachFurtherTenant() throws Exception {
         serve(16, MIB);
         for (int i = 0; i < 18; i++) {
-            served.connect().send(request("POST /hold", "", i < 16 ? A : B));
+            served.send(request("POST /hold", "", i < 16 ? A : B));
             held.take();
         }
 
@@ -157,10 +151,9 @@ class TenantIsolationTest implements Authenticator {
         serve(100, MIB);
         final String tooLargeWithoutTenant = BODY.repeat(5);
         final Peer peer =
-                served.connect()
-                        .send(
-                                request("POST /late", tooLargeWithoutTenant)
-                                        + request("POST /echo", "next"));
+                served.send(
+                        request("POST /late", tooLargeWithoutTenant)
+                                + request("POST /echo", "next"));
         await(() -> admission.getNumberOfDependents() > 0);
         assertEquals(0, traffic.bodyBytes.total());
         admission.complete("a");

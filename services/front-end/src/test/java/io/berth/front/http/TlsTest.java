@@ -15,7 +15,6 @@ import io.berth.config.ResponsePorts;
 import io.berth.front.FrontEnd;
 import io.berth.front.FrontEndSettings;
 import io.berth.front.access.AccessKeys;
-import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.access.ServerCertificate;
 import io.berth.front.host.Hosts;
 import io.berth.front.jwt.JwtSettings;
@@ -26,7 +25,6 @@ import io.berth.image.RegistrySettings;
 import io.berth.metrics.MetricsServer;
 import io.berth.testing.Eventually;
 import io.berth.testing.Program;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramSocket;
@@ -132,8 +130,6 @@ class TlsTest {
         served =
                 new Served(
                         routes,
-                        new LoopbackAuthenticator(),
-                        Served.ROOMY,
                         server ->
                                 server.requireTls(
                                         host ->
@@ -145,13 +141,17 @@ class TlsTest {
         return served.connect(socketsTrusting(name));
     }
 
+    private static X509Certificate certificateOf(final String name) throws Exception {
+        try (InputStream in = Files.newInputStream(made.resolve(name + ".crt"))) {
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(in);
+        }
+    }
+
     private static SSLSocketFactory socketsTrusting(final String name) throws Exception {
         final KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        try (InputStream in = Files.newInputStream(made.resolve(name + ".crt"))) {
-            store.setCertificateEntry(
-                    name, CertificateFactory.getInstance("X.509").generateCertificate(in));
-        }
+        store.setCertificateEntry(name, certificateOf(name));
         final TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(store);
         final SSLContext context = SSLContext.getInstance("TLS");
@@ -332,12 +332,7 @@ class TlsTest {
             final int certificateFaulty,
             final String inUse)
             throws Exception {
-        final X509Certificate expected =
-                (X509Certificate)
-                        CertificateFactory.getInstance("X.509")
-                                .generateCertificate(
-                                        new ByteArrayInputStream(
-                                                text(inUse + ".crt").getBytes(UTF_8)));
+        final X509Certificate expected = certificateOf(inUse);
         final List<String> wanted =
                 List.of(
                         "berth_front_file_faulty{file=\"access-keys\"} " + (double) keysFaulty,

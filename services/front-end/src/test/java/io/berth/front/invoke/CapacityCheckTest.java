@@ -5,23 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.InvocationResult;
-import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
-import io.berth.front.trace.Tracer;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
-import io.berth.schemas.protocol.PlacementKind;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,47 +28,28 @@ class CapacityCheckTest implements Invoker {
     private static final String INVOKE = "POST /2015-03-31/functions/f/invocations";
     private static final String STREAM =
             "POST /2021-11-15/functions/f/response-streaming-invocations";
-    private static final InvocationResult REJECTED =
-            new InvocationResult(
-                    ClientEnd.NOT_RUN,
-                    EndReason.NO_CAPACITY,
-                    new byte[0],
-                    PlacementKind.NONE,
-                    0,
-                    0,
-                    1,
-                    1,
-                    0,
-                    0,
-                    0,
-                    EndReason.NONE,
-                    0,
-                    1_024,
-                    100,
-                    "the workers are full");
+    private static final InvocationResult REJECTED = rejected();
 
     private final AtomicInteger reads = new AtomicInteger();
     private volatile String overview;
     private volatile long nowNs;
-    private Served served;
+    @AutoClose private Served served;
 
     @BeforeEach
     void serve() throws IOException {
         final Invoker invoker = new CapacityCheck(this, new WorkerSizes(this::read, () -> nowNs));
         final Routes routes = new Routes();
-        new InvokeRoutes(
-                        invoker,
-                        new Streams(invoker, 1 << 20),
-                        InvokeOptions.defaults(),
-                        any -> true,
-                        Tracer.OFF)
-                .addTo(routes);
-        served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
+        Served.invokeRoutes(invoker).addTo(routes);
+        served = new Served(routes);
     }
 
-    @AfterEach
-    void end() {
-        served.close();
+    private static InvocationResult rejected() {
+        final ResultDraft draft = new ResultDraft();
+        draft.retryAfterNs = 1;
+        draft.limitCurrent = 1_024;
+        draft.limitAllowed = 100;
+        draft.message = "the workers are full";
+        return draft.build(ClientEnd.NOT_RUN, EndReason.NO_CAPACITY, "");
     }
 
     private byte[] read(final String tenant) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
@@ -21,7 +20,7 @@ class ForeignJsonTest {
     private static Served counting() throws IOException {
         final Routes routes = new Routes();
         routes.addBlocking("POST", "/count", request -> Response.json(200, request.json().size()));
-        return new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
+        return new Served(routes);
     }
 
     @Test

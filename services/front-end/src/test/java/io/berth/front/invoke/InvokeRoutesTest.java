@@ -14,7 +14,6 @@ import io.berth.client.InvokeOptions;
 import io.berth.client.ResultStream;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
-import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.http.Caller;
 import io.berth.front.http.LambdaError;
 import io.berth.front.http.NameParser;
@@ -25,7 +24,6 @@ import io.berth.front.trace.Tracer;
 import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
 import io.berth.json.Json;
-import io.berth.schemas.protocol.PlacementKind;
 import io.berth.wire.CallAttributes;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -34,7 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,30 +45,19 @@ class InvokeRoutesTest {
     private final List<Invocation> calls = new CopyOnWriteArrayList<>();
     private volatile InvocationResult result =
             result(ClientEnd.RAN, EndReason.NONE, EndReason.NONE, "42");
-    private Served served;
+    @AutoClose private Served served;
 
     private static InvocationResult result(
             final ClientEnd end,
             final EndReason reason,
             final EndReason cause,
             final String payload) {
-        return new InvocationResult(
-                end,
-                reason,
-                payload.getBytes(UTF_8),
-                PlacementKind.NONE,
-                0,
-                0,
-                1,
-                1_200_000_000,
-                0,
-                0,
-                3_000_000_000L,
-                cause,
-                0,
-                0,
-                0,
-                "why\r\nso");
+        final ResultDraft draft = new ResultDraft();
+        draft.retryAfterNs = 1_200_000_000;
+        draft.runNs = 3_000_000_000L;
+        draft.cause = cause;
+        draft.message = "why\r\nso";
+        return draft.build(end, reason, payload);
     }
 
     @BeforeEach
@@ -96,12 +83,7 @@ class InvokeRoutesTest {
                         function -> function.name().equals("f"),
                         Tracer.OFF)
                 .addTo(routes);
-        served = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
-    }
-
-    @AfterEach
-    void end() {
-        served.close();
+        served = new Served(routes);
     }
 
     private Peer.Answer invoke(final String name, final String payload, final String... headers)

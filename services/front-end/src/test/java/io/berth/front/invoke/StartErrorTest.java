@@ -7,8 +7,6 @@ import io.berth.client.InvocationResult;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.invoker.CallError;
-import io.berth.schemas.protocol.PlacementKind;
-import io.berth.wire.ResultAttributes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,27 +22,12 @@ class StartErrorTest {
             """)
     void shouldTakeTheErrorTypeFromTheStartProblemWhateverTheMessageSays(
             final String problem, final String type, final String message) {
-        final InvocationResult result =
-                new InvocationResult(
-                        ClientEnd.NOT_RUN,
-                        EndReason.START_FAILED,
-                        new byte[0],
-                        PlacementKind.NONE,
-                        0,
-                        0,
-                        1,
-                        0,
-                        -1,
-                        0,
-                        0,
-                        EndReason.NONE,
-                        0,
-                        3,
-                        0,
-                        "any wording",
-                        ResultAttributes.NONE,
-                        0,
-                        problem);
+        final ResultDraft draft = new ResultDraft();
+        draft.placementLatencyNs = -1;
+        draft.limitCurrent = 3;
+        draft.message = "any wording";
+        draft.startProblem = problem;
+        final InvocationResult result = draft.build(ClientEnd.NOT_RUN, EndReason.START_FAILED, "");
 
         assertEquals(
                 "{\"errorType\":\"%s\",\"errorMessage\":\"%s\"}".formatted(type, message),

@@ -33,7 +33,7 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,19 +44,13 @@ class ProviderClientTest {
     private static final Duration PATIENT = Duration.ofSeconds(30);
 
     @TempDir private Path directory;
-    private FaultyProvider provider;
-    private FaultyProvider other;
+    @AutoClose private FaultyProvider provider;
+    @AutoClose private FaultyProvider other;
 
     @BeforeEach
     void start() throws IOException {
         provider = new FaultyProvider(null);
         other = new FaultyProvider(null);
-    }
-
-    @AfterEach
-    void stop() {
-        provider.close();
-        other.close();
     }
 
     private static JwtSettings read(final String key, final String value) {

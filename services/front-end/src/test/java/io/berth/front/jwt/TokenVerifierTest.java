@@ -37,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class TokenVerifierTest implements Healthy {
 
     private final AtomicLong nowNs = new AtomicLong();
     private final List<String> log = new CopyOnWriteArrayList<>();
-    private FaultyProvider provider;
+    @AutoClose private FaultyProvider provider;
     private TokenVerifier verifier;
 
     @BeforeAll
@@ -63,11 +63,6 @@ class TokenVerifierTest implements Healthy {
         provider = new FaultyProvider(null);
         publish(first);
         allow(provider.issuer);
-    }
-
-    @AfterEach
-    void stop() {
-        provider.close();
     }
 
     private void allow(final String... issuers) {

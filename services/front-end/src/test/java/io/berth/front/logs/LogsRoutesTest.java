@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.access.KeyAuthenticator;
-import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.front.control.Input;
 import io.berth.front.http.Caller;
 import io.berth.front.http.Peer;
@@ -28,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,23 +40,17 @@ class LogsRoutesTest {
     private static final String F = "'logGroupName': '/aws/lambda/f'";
     private static final String STREAM = F + ", 'logStreamName': '[$LATEST]w'";
 
-    private static Served open;
-    private static Served withKeys;
+    @AutoClose private static Served open;
+    @AutoClose private static Served withKeys;
 
     @BeforeAll
     static void serve(@TempDir final Path directory) throws IOException {
         final Routes routes = new Routes();
         new LogsRoutes(LogsRoutesTest::scan, tenant -> List.of("g", "f", "fa", "of-" + tenant))
                 .addTo(routes);
-        open = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
+        open = new Served(routes);
         final AccessKeys keys = AccessKeys.loadOrMake(directory.resolve("access.keys"));
         withKeys = new Served(routes, new KeyAuthenticator(keys, Clock.systemUTC()), Served.ROOMY);
-    }
-
-    @AfterAll
-    static void end() {
-        open.close();
-        withKeys.close();
     }
 
     private static LogSlice scan(final LogScan scan) {

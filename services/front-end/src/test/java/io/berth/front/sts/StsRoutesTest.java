@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.front.access.AccessKey;
 import io.berth.front.access.AccessKeys;
 import io.berth.front.access.KeyAuthenticator;
-import io.berth.front.access.LoopbackAuthenticator;
+import io.berth.front.access.SdkSigner;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
@@ -21,18 +21,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xml.sax.InputSource;
-import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
-import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 
 /** Signatures are made by the signer of AWS's SDK. */
 class StsRoutesTest {
@@ -40,8 +37,8 @@ class StsRoutesTest {
     private static final AccessKey UNKNOWN = new AccessKey("unknown", "", "any");
 
     private static AccessKeys keys;
-    private static Served open;
-    private static Served withKeys;
+    @AutoClose private static Served open;
+    @AutoClose private static Served withKeys;
 
     @BeforeAll
     static void serve(@TempDir final Path directory) throws IOException {
@@ -50,14 +47,8 @@ class StsRoutesTest {
         routes.add("GET", "/", request -> CompletableFuture.completedFuture(Response.empty(204)))
                 .open();
         keys = AccessKeys.loadOrMake(directory.resolve("access.keys"));
-        open = new Served(routes, new LoopbackAuthenticator(), Served.ROOMY);
+        open = new Served(routes);
         withKeys = new Served(routes, new KeyAuthenticator(keys, Clock.systemUTC()), Served.ROOMY);
-    }
-
-    @AfterAll
-    static void end() {
-        open.close();
-        withKeys.close();
     }
 
     private static Peer.Answer ask(
@@ -75,16 +66,7 @@ class StsRoutesTest {
                         .uri("http://localhost:9000" + target)
                         .build();
         final List<String> headers = new ArrayList<>(List.of(more));
-        AwsV4HttpSigner.create()
-                .sign(
-                        sign ->
-                                sign.identity(AwsCredentialsIdentity.create(key.id(), key.secret()))
-                                        .request(request)
-                                        .payload(ContentStreamProvider.fromUtf8String(body))
-                                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "sts")
-                                        .putProperty(AwsV4HttpSigner.REGION_NAME, "eu-west-1"))
-                .request()
-                .forEachHeader((name, values) -> headers.add(name + ": " + values.get(0)));
+        headers.addAll(new SdkSigner(key, "sts", Clock.systemUTC(), true).headersOf(request, body));
         return served.ask(method + " " + target, body, headers.toArray(String[]::new));
     }
 

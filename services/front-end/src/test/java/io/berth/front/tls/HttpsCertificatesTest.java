@@ -29,7 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +41,7 @@ class HttpsCertificatesTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private volatile MasterKey master;
     private volatile boolean hasNodes = true;
-    private ClusterCertificates cluster;
+    @AutoClose private ClusterCertificates cluster;
 
     @BeforeEach
     void start() throws IOException {
@@ -49,11 +49,6 @@ class HttpsCertificatesTest {
         restart();
         assertTrue(
                 Await.until(Duration.ofSeconds(30), () -> cluster.ofApi() != null), log::toString);
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     @Test

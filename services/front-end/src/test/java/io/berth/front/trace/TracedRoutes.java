@@ -1,7 +1,5 @@
 package io.berth.front.trace;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.berth.aws.Arn;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
@@ -15,6 +13,7 @@ import io.berth.front.http.Response;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
 import io.berth.front.invoke.InvokeRoutes;
+import io.berth.front.invoke.ResultDraft;
 import io.berth.front.invoke.Streams;
 import io.berth.front.invoke.TracingInvoker;
 import io.berth.front.lookup.LeaderWatch;
@@ -85,23 +84,14 @@ final class TracedRoutes implements Invoker, Authenticator, AutoCloseable {
             final EndReason reason,
             final PlacementKind kind,
             final long waitNs) {
-        return new InvocationResult(
-                end,
-                reason,
-                "1".getBytes(UTF_8),
-                kind,
-                7,
-                1L << 56,
-                1,
-                0,
-                kind == PlacementKind.NONE ? -1 : waitNs,
-                waitNs,
-                0,
-                EndReason.NONE,
-                0,
-                0,
-                0,
-                "the message");
+        final ResultDraft draft = new ResultDraft();
+        draft.placementKind = kind;
+        draft.workerId = 7;
+        draft.invocationId = 1L << 56;
+        draft.placementLatencyNs = kind == PlacementKind.NONE ? -1 : waitNs;
+        draft.totalNs = waitNs;
+        draft.message = "the message";
+        return draft.build(end, reason, "1");
     }
 
     /** Returns the trace ID that the function got in the last call. */

@@ -30,7 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,15 +47,10 @@ class TracerTest {
     private static final long MS = 1_000_000;
 
     private final BlockingQueue<CallTrace> finished = new LinkedBlockingQueue<>();
-    private TracedRoutes routes;
+    @AutoClose private TracedRoutes routes;
 
     private void serve(final TraceSettings settings) throws IOException {
         routes = new TracedRoutes(settings, finished::add);
-    }
-
-    @AfterEach
-    void end() {
-        routes.close();
     }
 
     /** Returns the spans of the next finished call by name. */

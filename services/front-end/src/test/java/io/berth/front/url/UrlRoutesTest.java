@@ -1,6 +1,5 @@
 package io.berth.front.url;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +16,7 @@ import io.berth.front.http.HttpLimits;
 import io.berth.front.http.Peer;
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
+import io.berth.front.invoke.ResultDraft;
 import io.berth.front.invoke.Streams;
 import io.berth.front.lookup.LeaderWatch;
 import io.berth.front.trace.Tracer;
@@ -24,14 +24,14 @@ import io.berth.invoker.Invocation;
 import io.berth.invoker.Invoker;
 import io.berth.json.Json;
 import io.berth.routes.Cors;
-import io.berth.schemas.protocol.PlacementKind;
 import java.io.IOException;
 import java.net.URL;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +47,7 @@ class UrlRoutesTest implements Invoker, HeaderAuthenticator {
     private volatile String result = "1";
     private volatile EndReason refusal = EndReason.NONE;
     private final Routes routes = new Routes();
-    private Served served;
+    @AutoClose private Served served;
 
     @BeforeEach
     void serve() throws IOException {
@@ -67,32 +67,15 @@ class UrlRoutesTest implements Invoker, HeaderAuthenticator {
         served = new Served(routes, this, Served.ROOMY);
     }
 
-    @AfterEach
-    void end() {
-        served.close();
-    }
-
     @Override
     public CompletableFuture<InvocationResult> invoke(final Invocation call) {
         calls.add(call);
         return CompletableFuture.completedFuture(
-                new InvocationResult(
-                        refusal == EndReason.NONE ? ClientEnd.RAN : ClientEnd.NOT_RUN,
-                        refusal,
-                        result.replace('\'', '"').getBytes(UTF_8),
-                        PlacementKind.NONE,
-                        0,
-                        0,
-                        1,
-                        0,
-                        0,
-                        0,
-                        0,
-                        EndReason.NONE,
-                        0,
-                        0,
-                        0,
-                        ""));
+                new ResultDraft()
+                        .build(
+                                refusal == EndReason.NONE ? ClientEnd.RAN : ClientEnd.NOT_RUN,
+                                refusal,
+                                result.replace('\'', '"')));
     }
 
     @Override
@@ -274,7 +257,6 @@ class UrlRoutesTest implements Invoker, HeaderAuthenticator {
     @Test
     void shouldAnswerPreflightsItselfAndLetAllowedOriginsReadRefusals() throws IOException {
         final String allowed = "Access-Control-Allow-Origin";
-        final String asked = "Access-Control-Request-Method: ";
         settings =
                 new UrlSettings(
                         true,
@@ -286,30 +268,26 @@ class UrlRoutesTest implements Invoker, HeaderAuthenticator {
                                 List.of(),
                                 false,
                                 Cors.NO_MAX_AGE));
-        assertEquals(
-                "http://a",
-                served.ask("OPTIONS " + URL, "", "Origin: http://a", asked + "PUT")
-                        .headers()
-                        .get(allowed));
-        assertNull(
-                served.ask("OPTIONS " + URL, "", "Origin: http://a", asked + "DELETE")
-                        .headers()
-                        .get(allowed));
-        assertNull(
-                served.ask("OPTIONS " + URL, "", "Origin: http://ab", asked + "PUT")
-                        .headers()
-                        .get(allowed));
+        assertEquals("http://a", preflight("http://a", "PUT").get(allowed));
+        assertNull(preflight("http://a", "DELETE").get(allowed));
+        assertNull(preflight("http://ab", "PUT").get(allowed));
         assertEquals(List.of(), calls);
         refusal = EndReason.FUNCTION_CONCURRENCY;
         final Peer.Answer refused = served.ask("PUT " + URL, "", "Origin: http://a");
         assertEquals("429 http://a", refused.status() + " " + refused.headers().get(allowed));
     }
 
+    private Map<String, String> preflight(final String origin, final String method)
+            throws IOException {
+        final String asked = "Access-Control-Request-Method: " + method;
+        return served.ask("OPTIONS " + URL, "", "Origin: " + origin, asked).headers();
+    }
+
     @Test
     void shouldRefuseAnUnknownUrlBeforeItsBodyIsSent() throws IOException {
         final String head = "PUT %s HTTP/1.1\r\nContent-Length: 6000000\r\n\r\n";
         for (final String unknown : List.of(URL.replace('0', '1'), "/url/x/nothing/0123/")) {
-            assertEquals(403, served.connect().send(head.formatted(unknown)).answer().status());
+            assertEquals(403, served.send(head.formatted(unknown)).answer().status());
         }
     }
 
