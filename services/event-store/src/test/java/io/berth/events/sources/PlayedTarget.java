@@ -18,7 +18,7 @@ import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 
 /** Plays the function and the store for a poller, and checks the order of its steps. */
 abstract class PlayedTarget implements BatchTarget {
@@ -28,22 +28,20 @@ abstract class PlayedTarget implements BatchTarget {
                     Broker.Kind.KAFKA, "127.0.0.1:9", "orders", "group", Mapping.Source.OLDEST);
 
     final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+
+    @AutoClose("abandon")
     Poller poller;
 
-    @AfterEach
-    void stop() {
-        poller.abandon();
-    }
-
     static Mapping mappingOf(final Mapping.Source source, final int retries) {
-        return new Mapping(
-                UUID.randomUUID(),
+        return mappingOf(
                 Target.of("t", "f"),
                 source,
-                new Mapping.Batching(3, 0, true, Mapping.UNLIMITED, retries, Mapping.UNLIMITED),
-                true,
-                "",
-                0);
+                new Mapping.Batching(3, 0, true, Mapping.UNLIMITED, retries, Mapping.UNLIMITED));
+    }
+
+    static Mapping mappingOf(
+            final Target target, final Mapping.Source source, final Mapping.Batching batching) {
+        return new Mapping(UUID.randomUUID(), target, source, batching, true, "", 0);
     }
 
     /** Gives the consumer one partition with this number of records. */

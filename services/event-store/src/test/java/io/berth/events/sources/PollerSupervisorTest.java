@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -87,14 +86,10 @@ class PollerSupervisorTest implements BatchTarget {
     }
 
     private static Mapping mapping(final String queue) {
-        return new Mapping(
-                UUID.randomUUID(),
+        return PlayedTarget.mappingOf(
                 Target.of("shop", queue),
                 Mapping.Source.ofQueue("arn:aws:sqs:us-east-1:000000000000:" + queue),
-                Mapping.Batching.of(Broker.Kind.SQS),
-                true,
-                "",
-                0);
+                Mapping.Batching.of(Broker.Kind.SQS));
     }
 
     private List<ProcessHandle> processes() {

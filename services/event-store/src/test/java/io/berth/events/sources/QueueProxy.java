@@ -3,23 +3,16 @@ package io.berth.events.sources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.berth.events.Broker;
 import io.berth.json.Json;
-import io.berth.metrics.HttpServers;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /** Passes HTTP requests from loopback to a {@link ModelQueue}, and injects faults. */
-final class QueueProxy implements AutoCloseable {
+final class QueueProxy extends LoopbackSqs {
     enum Fault {
         NONE,
         /** The response is late. */
@@ -39,32 +32,19 @@ final class QueueProxy implements AutoCloseable {
     volatile BiFunction<String, Integer, Fault> faults = (action, number) -> Fault.NONE;
 
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final HttpServer server = HttpServers.bind(new InetSocketAddress("127.0.0.1", 0));
     private final ModelQueue queue;
 
     QueueProxy(final ModelQueue queue) throws IOException {
+        super("proxy");
         this.queue = queue;
-        server.createContext("/", this::serve);
-        server.setExecutor(threads);
-        server.start();
-    }
-
-    Broker broker() {
-        return new Broker(
-                "proxy",
-                Broker.Kind.SQS,
-                "http://127.0.0.1:" + server.getAddress().getPort(),
-                "us-east-1",
-                List.of("shop"),
-                Map.of());
     }
 
     int count(final String action) {
         return counts.getOrDefault(action, 0);
     }
 
-    private void serve(final HttpExchange exchange) throws IOException {
+    @Override
+    void serve(final HttpExchange exchange) throws IOException {
         final String action =
                 exchange.getRequestHeaders().getFirst("X-Amz-Target").replace("AmazonSQS.", "");
         final ObjectNode request = (ObjectNode) Json.MAPPER.readTree(exchange.getRequestBody());
@@ -106,11 +86,5 @@ final class QueueProxy implements AutoCloseable {
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();
-    }
-
-    @Override
-    public void close() {
-        server.stop(0);
-        threads.shutdownNow();
     }
 }

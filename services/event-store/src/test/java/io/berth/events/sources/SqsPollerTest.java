@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -327,8 +326,7 @@ class SqsPollerTest implements BatchTarget {
         final Pollers.Shared shared = new Pollers.Shared(this, warning -> {});
         shared.sharePercent = 100;
         final Mapping mapping =
-                new Mapping(
-                        UUID.randomUUID(),
+                PlayedTarget.mappingOf(
                         Target.of("shop", "f"),
                         Mapping.Source.ofQueue(Arn.of("sqs", "us-east-1", "q")),
                         new Mapping.Batching(
@@ -337,10 +335,7 @@ class SqsPollerTest implements BatchTarget {
                                 true,
                                 concurrency,
                                 Mapping.UNLIMITED,
-                                Mapping.UNLIMITED),
-                        true,
-                        "",
-                        0);
+                                Mapping.UNLIMITED));
         poller = new SqsPoller(settings.apply(mapping), proxy.broker(), shared);
         poller.startAfter(null);
     }

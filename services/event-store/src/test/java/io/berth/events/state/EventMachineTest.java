@@ -79,11 +79,16 @@ class EventMachineTest {
     }
 
     private static Mapping mapping(final int number, final String function) {
+        return mapping(number, Target.of("shop", function), Mapping.Source.ofQueue(QUEUE));
+    }
+
+    private static Mapping mapping(
+            final int number, final Target target, final Mapping.Source source) {
         return new Mapping(
                 new UUID(0, number),
-                Target.of("shop", function),
-                Mapping.Source.ofQueue(QUEUE),
-                Mapping.Batching.of(Broker.Kind.SQS),
+                target,
+                source,
+                Mapping.Batching.of(source.kind()),
                 true,
                 "",
                 0);
@@ -209,17 +214,9 @@ class EventMachineTest {
     }
 
     private Outcome mapTopic(final String tenant, final String server, final String group) {
-        return apply(
-                new Command.PutMapping(
-                        new Mapping(
-                                new UUID(0, 1),
-                                Target.of(tenant, "f"),
-                                new Mapping.Source(Broker.Kind.KAFKA, server, "orders", group, 0),
-                                Mapping.Batching.of(Broker.Kind.KAFKA),
-                                true,
-                                "",
-                                0),
-                        true));
+        final Mapping.Source topic =
+                new Mapping.Source(Broker.Kind.KAFKA, server, "orders", group, 0);
+        return apply(new Command.PutMapping(mapping(1, Target.of(tenant, "f"), topic), true));
     }
 
     @Test
