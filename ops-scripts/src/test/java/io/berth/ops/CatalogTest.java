@@ -2,6 +2,7 @@ package io.berth.ops;
 
 import static io.berth.ops.MemoryCluster.TENANT;
 import static io.berth.ops.MemoryCluster.arnOf;
+import static io.berth.ops.MemoryCluster.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,6 @@ import io.berth.aws.FunctionName;
 import io.berth.client.AdminException;
 import io.berth.events.InvokeConfig;
 import io.berth.events.Target;
-import io.berth.ops.MemoryCluster.Result;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.wire.Qualifier;
@@ -20,25 +20,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CatalogTest {
     private static final FunctionName NAME = new FunctionName(TENANT, "f");
-    private MemoryCluster cluster;
+    private static final String QUEUE_PROPERTY =
+            "DeadLetterQueue: {Type: SQS, TargetArn: '" + arnOf("q") + "'}";
+    @AutoClose private MemoryCluster cluster;
     private Path code;
 
     @BeforeEach
     void start(@TempDir final Path directory) throws IOException {
         code = MemoryCluster.writeCode(directory);
         cluster = new MemoryCluster(FeatureLevel.NEWEST);
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     @Test
@@ -56,12 +53,7 @@ class CatalogTest {
     /** Other bytes would replace the sandboxes and publish a version after an upgrade. */
     @Test
     void shouldKeepTheOrderOfATemplatesFieldsInTheManifest() throws IOException {
-        cluster.deploy(
-                        code,
-                        "FunctionName: f, Description: d, DeadLetterQueue: {Type: SQS, TargetArn: '"
-                                + arnOf("q")
-                                + "'}")
-                .ok();
+        cluster.deploy(code, "FunctionName: f, Description: d, " + QUEUE_PROPERTY).ok();
         assertEquals(
                 Map.of(
                         "lambda",
@@ -104,7 +96,7 @@ class CatalogTest {
         cluster.berth("functions create f").ok();
         cluster.berth("functions set f --memory 256").ok();
         atStep(1, () -> cluster.berth("functions set f --memory 512").ok());
-        assertFails(1, "at the same time", cluster.berth("functions rollback f"));
+        assertSays(1, "at the same time", cluster.berth("functions rollback f"));
         assertEquals(512, shown("f", "MemorySize").asInt());
     }
 
@@ -124,7 +116,7 @@ class CatalogTest {
         cluster.berth("functions create f").ok();
         cluster.berth("functions publish f").ok();
         atStep(2, () -> cluster.berth("functions set f --reserved 1").ok());
-        assertFails(1, "would exceed", cluster.berth("functions alias f live 1 --provisioned 5"));
+        assertSays(1, "would exceed", cluster.berth("functions alias f live 1 --provisioned 5"));
         assertEquals(404, cluster.shown("f:live").status());
     }
 
@@ -132,13 +124,13 @@ class CatalogTest {
     void shouldReportOneErrorAsAStatusOrAsAnExitCode() {
         cluster.berth("functions create f --code", code).ok();
         cluster.berth("functions publish f --alias live").ok();
-        assertFails(409, "[live]", cluster.api("DELETE", "f:1", ""));
-        assertFails(1, "elsewhere: live", cluster.berth("functions delete f:1"));
-        assertFails(
+        assertSays(409, "[live]", cluster.api("DELETE", "f:1", ""));
+        assertSays(1, "elsewhere: live", cluster.berth("functions delete f:1"));
+        assertSays(
                 400,
                 "only SQS",
                 cluster.api("PUT", "f/configuration", "{'DeadLetterConfig':{'TargetArn':'x'}}"));
-        assertFails(2, "only SQS", cluster.berth("functions set f --dead-letter-queue x"));
+        assertSays(2, "only SQS", cluster.berth("functions set f --dead-letter-queue x"));
     }
 
     @Test
@@ -172,7 +164,7 @@ class CatalogTest {
     @Test
     void shouldRestoreTheReleaseWhenADeploymentFailsHalfWay() throws IOException {
         cluster.deploy(code, "FunctionName: f", "FunctionName: g").ok();
-        assertFails(
+        assertSays(
                 1,
                 "release 1 was restored",
                 cluster.deploy(
@@ -185,7 +177,7 @@ class CatalogTest {
     @Test
     void shouldNotLetATemplateTakeOverAnotherFunction() throws IOException {
         cluster.berth("functions create f").ok();
-        assertFails(
+        assertSays(
                 1,
                 "is not part of application shop",
                 cluster.deploy(code, "FunctionName: g", "FunctionName: f"));
@@ -210,14 +202,7 @@ class CatalogTest {
     @Test
     void shouldReportAQueueThatTheEventStoreHasNoRoomFor() throws IOException {
         cluster.events.isFull = true;
-        assertFails(
-                1,
-                "quota",
-                cluster.deploy(
-                        code,
-                        "FunctionName: f, DeadLetterQueue: {Type: SQS, TargetArn: '"
-                                + arnOf("q")
-                                + "'}"));
+        assertSays(1, "quota", cluster.deploy(code, "FunctionName: f, " + QUEUE_PROPERTY));
         assertTrue(
                 cluster.create("f", code, ",'DeadLetterConfig':{'TargetArn':'" + arnOf("q") + "'}")
                         .ok()
@@ -240,7 +225,7 @@ class CatalogTest {
                 () -> {
                     throw new AdminException("the process is dead");
                 });
-        assertFails(1, "dead", cluster.berth("functions rollback f"));
+        assertSays(1, "dead", cluster.berth("functions rollback f"));
         cluster.events.follow(Target.of(TENANT, "f"), cluster.catalog.deadLetterQueue(NAME));
         assertEquals("", cluster.events.fail(Target.of(TENANT, "f")).queue());
     }
@@ -257,10 +242,5 @@ class CatalogTest {
 
     private JsonNode shown(final String function, final String field) {
         return cluster.shown(function).ok().json().path(field);
-    }
-
-    private static void assertFails(final int status, final String text, final Result result) {
-        assertEquals(status, result.status(), result::toString);
-        assertTrue((result.out() + result.err()).contains(text), result::toString);
     }
 }

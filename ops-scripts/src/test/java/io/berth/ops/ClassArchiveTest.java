@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.config.JdkAccess;
+import io.berth.testing.Program;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,19 +83,18 @@ class ClassArchiveTest {
     void shouldPutTheJarsOfANewVersionBeforeThoseThatItWasUnpackedOver() throws Exception {
         Files.writeString(lib.resolve("client-0.1.0-SNAPSHOT.jar"), "old");
         Files.writeString(lib.resolve("client-0.4.0-SNAPSHOT.jar"), "new");
-        final ProcessBuilder builder = berth("top");
-        builder.environment().put("SHOW_JARS", "1");
+        final Program top = berth("top").variable("SHOW_JARS", 1);
 
         assertEquals(
                 "client-0.4.0-SNAPSHOT.jar:client-0.1.0-SNAPSHOT.jar:a.jar\n",
-                outputOf(builder).replace(lib.toRealPath() + "/", ""));
+                top.ok().replace(lib.toRealPath() + "/", ""));
     }
 
     /** Else a newer Java puts four lines of warnings above the output. */
     @ParameterizedTest
     @CsvSource({"doctor", "deploy", "functions"})
     void shouldLetACommandLoadNativeCode(final String command) throws Exception {
-        assertEquals("native", outputOf(berth(command)));
+        assertEquals("native", berth(command).ok());
     }
 
     /** An older Java does not start with this option. */
@@ -109,16 +108,9 @@ class ClassArchiveTest {
     void shouldAllowSettingFinalFieldsFromJava26On(
             final String launcher, final String release, final String option) throws Exception {
         Files.writeString(javaHome.resolve("release"), "JAVA_VERSION=\"" + release + "\"\n");
-        final ProcessBuilder builder = berth("node");
-        builder.command()
-                .set(
-                        2,
-                        "cp -R src/main/dist/bin \"$0\"; bash \"$0/bin/"
-                                + launcher
-                                + "\" node file");
-        builder.environment().put("SHOW_FIELDS", "1");
+        final Program node = launch(launcher, "node", "file").variable("SHOW_FIELDS", 1);
 
-        assertEquals(option, outputOf(builder).strip());
+        assertEquals(option, node.ok().strip());
         assertEquals(
                 (JdkAccess.FLAG + ' ' + option).strip(),
                 String.join(" ", JdkAccess.optionsFor(Runtime.Version.parse(release))));
@@ -129,47 +121,35 @@ class ClassArchiveTest {
     @EnabledOnOs(OS.LINUX)
     void shouldTakeArgumentsAsUtf8WhereNoLocaleWorks(final String variable, final String value)
             throws Exception {
-        final ProcessBuilder builder = berth("invoke");
-        builder.environment().keySet().removeIf(name -> name.matches("LANG|LC_.*"));
-        builder.environment().put("LANG", "C.UTF-8");
-        builder.environment().put(variable, value);
+        final Program invoke = berth("invoke");
+        invoke.environment(all -> all.keySet().removeIf(name -> name.matches("LANG|LC_.*")));
+        invoke.variable("LANG", "C.UTF-8").variable(variable, value);
 
-        assertEquals("UTF-8\n", outputOf(builder));
+        assertEquals("UTF-8\n", invoke.ok());
     }
 
-    private ProcessBuilder berth(final String command) {
-        final ProcessBuilder builder =
-                new ProcessBuilder(
-                        "/bin/bash",
-                        "-euc",
-                        "cp -R src/main/dist/bin \"$0\"; bash \"$0/bin/berth\" \"$1\"",
-                        directory.toString(),
-                        command);
-        builder.environment().put("BERTH_JAVA_HOME", javaHome.toString());
-        return builder;
+    private Program berth(final String command) {
+        return launch("berth", command);
     }
 
-    private Path archive() throws Exception {
-        final ProcessBuilder builder =
-                new ProcessBuilder(
-                        "/bin/bash",
-                        "-euc",
-                        "source src/main/dist/bin/class-archive.bash; class_archive \"$@\"",
-                        "test",
-                        javaHome.toString(),
-                        lib.toString(),
-                        lib + "/a.jar");
-        return Path.of(outputOf(builder));
+    private Program launch(final String launcher, final String... arguments) {
+        return bash(
+                        "cp -R src/main/dist/bin \"$0\"; bash \"$0/bin/$1\" \"${@:2}\"",
+                        directory,
+                        launcher,
+                        arguments)
+                .variable("BERTH_JAVA_HOME", javaHome);
     }
 
-    private String outputOf(final ProcessBuilder builder) throws Exception {
-        builder.environment().put("XDG_CACHE_HOME", directory.resolve("cache").toString());
-        final Process process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        final String said =
-                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(process.waitFor(30, TimeUnit.SECONDS));
-        assertEquals(0, process.exitValue(), said);
-        return said;
+    private Path archive() {
+        final String script = "source src/main/dist/bin/class-archive.bash; class_archive \"$@\"";
+        return Path.of(bash(script, "test", javaHome, lib, lib + "/a.jar").ok());
+    }
+
+    private Program bash(final Object... arguments) {
+        return Program.of("/bin/bash -euc", arguments)
+                .variable("XDG_CACHE_HOME", directory.resolve("cache"))
+                .within(Duration.ofSeconds(30));
     }
 
     private long made() throws IOException {

@@ -1,5 +1,6 @@
 package io.berth.ops;
 
+import static io.berth.ops.MemoryCluster.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -391,11 +392,5 @@ class ImageStatesTest {
                 LIMIT,
                 registry.layerRequests::toString,
                 () -> registry.layerRequests.get() == count);
-    }
-
-    private static void assertSays(final int status, final String text, final Result result) {
-        assertTrue(
-                result.status() == status && (result.out() + result.err()).contains(text),
-                result::toString);
     }
 }

@@ -1,6 +1,8 @@
 package io.berth.ops;
 
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -290,6 +292,11 @@ final class MemoryCluster implements AutoCloseable {
         final Path code = Files.createDirectories(directory.resolve("code"));
         Files.writeString(code.resolve("app.py"), "def handler(event, context):\n    return 1\n");
         return code;
+    }
+
+    static void assertSays(final int status, final String text, final Result result) {
+        assertEquals(status, result.status(), result::toString);
+        assertHas(result.out() + result.err(), text);
     }
 
     static String arnOf(final String queue) {

@@ -16,7 +16,7 @@ class BookingOptionsTest {
     private static final PolicyInfo.Lease LEASE =
             new PolicyInfo.Lease(9_000_000_000L, 2_500_000_000L);
 
-    private static <T> T given(final T options, final String... args) {
+    static <T> T given(final T options, final String... args) {
         new CommandLine(options)
                 .registerConverter(Duration.class, new DurationConverter())
                 .parseArgs(args);

@@ -73,20 +73,14 @@ class FrontEndCommandTest {
         }
     }
 
-    @Test
-    void shouldRefuseTracingOptionsBeforeItMakesACluster() {
-        BERTH.run("cluster start --trace-endpoint on --dir", directory)
-                .exits(2)
-                .has("such as http://127.0.0.1:4318");
-        BERTH.run("cluster start --trace-sample 5 --dir", directory).exits(2).has("0% to 100%");
-        assertEquals(List.of(), List.of(directory.toFile().list()));
-    }
-
-    @Test
-    void shouldRefuseAnInvalidIssuerBeforeItMakesACluster() {
-        BERTH.run("cluster start --jwt-issuer login.example --dir", directory)
-                .exits(2)
-                .has("URLs such as https://login.example.com");
+    @ParameterizedTest
+    @CsvSource({
+        "--trace-endpoint on, such as http://127.0.0.1:4318",
+        "--trace-sample 5, 0% to 100%",
+        "--jwt-issuer login.example, URLs such as https://login.example.com"
+    })
+    void shouldRefuseAnInvalidOptionBeforeItMakesACluster(final String option, final String hint) {
+        BERTH.run("cluster start " + option, "--dir", directory).exits(2).has(hint);
         assertEquals(List.of(), List.of(directory.toFile().list()));
     }
 

@@ -10,7 +10,6 @@ import io.berth.client.FunctionInfo;
 import io.berth.client.FunctionSettings;
 import io.berth.errors.UserError;
 import io.berth.ops.admin.AdminSession;
-import io.berth.ops.cli.DurationConverter;
 import io.berth.ops.cli.Output;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.CodeContent;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 class FunctionSettingsOptionsTest {
     private static final FunctionSettings STORED =
@@ -46,10 +44,8 @@ class FunctionSettingsOptionsTest {
                     "gpu");
 
     private static FunctionSettingsOptions given(final String... args) {
-        final FunctionSettingsOptions options = new FunctionSettingsOptions();
-        new CommandLine(options)
-                .registerConverter(Duration.class, new DurationConverter())
-                .parseArgs(args);
+        final FunctionSettingsOptions options =
+                BookingOptionsTest.given(new FunctionSettingsOptions(), args);
         options.check();
         return options;
     }
@@ -61,22 +57,7 @@ class FunctionSettingsOptionsTest {
     @Test
     void shouldKeepWhatIsNotGiven() {
         assertEquals(STORED, given().laidOn(STORED));
-        assertEquals(
-                new FunctionSettings(
-                        "shop",
-                        "cart",
-                        SandboxKind.HANDLER,
-                        "/a.jar#a.B",
-                        1_000_000,
-                        2_000_000,
-                        3_000_000,
-                        256,
-                        50,
-                        7,
-                        3,
-                        4,
-                        "gpu"),
-                given("--memory", "256").laidOn(STORED));
+        assertEquals(STORED.with(s -> s.memoryMb = 256), given("--memory", "256").laidOn(STORED));
     }
 
     @Test
@@ -117,17 +98,7 @@ class FunctionSettingsOptionsTest {
         final FunctionSettings wanted =
                 given("--memory", "256").laidOn(FunctionSettings.defaults("shop", "cart"));
         final AdminSession cell =
-                new AtLevelOne() {
-
-                    @Override
-                    public FunctionInfo findFunction(final String tenant, final String name) {
-                        return info(STORED);
-                    }
-
-                    @Override
-                    public int createFunction(final FunctionSettings settings) {
-                        return 2;
-                    }
+                new AtLevelOne(STORED) {
 
                     @Override
                     public FunctionInfo describeFunction(final String tenant, final String name) {
@@ -168,21 +139,7 @@ class FunctionSettingsOptionsTest {
                             s.code = "a".repeat(64);
                             s.labels = "gpu,runtime=node";
                         });
-        final List<FunctionSettings> deployed = new ArrayList<>();
-        final AdminSession cell =
-                new AtLevelOne() {
-
-                    @Override
-                    public FunctionInfo findFunction(final String tenant, final String name) {
-                        return info(stored);
-                    }
-
-                    @Override
-                    public int createFunction(final FunctionSettings settings) {
-                        deployed.add(settings);
-                        return 2;
-                    }
-                };
+        final AtLevelOne cell = new AtLevelOne(stored);
         final PrintStream quiet =
                 new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
         final FunctionSettings defaults = FunctionSettings.defaults("shop", "cart");
@@ -197,12 +154,28 @@ class FunctionSettingsOptionsTest {
                                     s.code = stored.code();
                                     s.labels = "runtime=node";
                                 })),
-                deployed);
+                cell.deployed);
     }
 
+    /** A cluster that has one function, and records what is deployed over it. */
     private static class AtLevelOne extends AdminSession {
-        AtLevelOne() {
+        final List<FunctionSettings> deployed = new ArrayList<>();
+        private final FunctionSettings stored;
+
+        AtLevelOne(final FunctionSettings stored) {
             super(null, ClusterHandle.of("0=127.0.0.1:9"), Duration.ZERO);
+            this.stored = stored;
+        }
+
+        @Override
+        public FunctionInfo findFunction(final String tenant, final String name) {
+            return info(stored);
+        }
+
+        @Override
+        public int createFunction(final FunctionSettings settings) {
+            deployed.add(settings);
+            return 2;
         }
 
         @Override

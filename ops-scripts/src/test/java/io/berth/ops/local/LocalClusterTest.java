@@ -19,6 +19,7 @@ import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalClusterTest {
@@ -66,14 +67,11 @@ class LocalClusterTest {
     void shouldRefuseOtherNumbersInTheDirectoryOfACluster() {
         LocalCluster.create(context());
 
-        final UserError failure =
-                assertThrows(UserError.class, () -> LocalCluster.create(context().nodes(1)));
-
-        assertEquals(
+        assertRefused(
                 "the cluster in "
                         + directory
                         + " has 3 nodes and 2 workers; give the same numbers or another --dir",
-                failure.getMessage());
+                () -> LocalCluster.create(context().nodes(1)));
     }
 
     @Test
@@ -97,36 +95,26 @@ class LocalClusterTest {
         try (DatagramSocket socket = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
             assertEquals(port, socket.getLocalPort());
 
-            final UserError failure =
-                    assertThrows(UserError.class, () -> LocalCluster.create(context()));
-
-            assertEquals(
+            assertRefused(
                     "port " + port + " of the cluster in " + directory + " is in use",
-                    failure.getMessage());
+                    () -> LocalCluster.create(context()));
         }
     }
 
     @Test
     void shouldSayWhereNoClusterIs() {
-        final UserError failure = assertThrows(UserError.class, () -> LocalCluster.open(directory));
-
-        assertEquals(
+        assertRefused(
                 "no local cluster in " + directory + " (no cluster.properties there)",
-                failure.getMessage());
+                () -> LocalCluster.open(directory));
     }
 
     @Test
     void shouldRefuseValuesOutOfRangeWithTheRange() {
-        assertEquals(
-                "nodes must be 1, 3, 5 or 7, not 2",
-                assertThrows(UserError.class, () -> context().nodes(2).conclude()).getMessage());
-        assertEquals(
-                "workers must be 0 to 7, not 8",
-                assertThrows(UserError.class, () -> context().workers(8).conclude()).getMessage());
-        assertEquals(
+        assertRefused("nodes must be 1, 3, 5 or 7, not 2", () -> context().nodes(2).conclude());
+        assertRefused("workers must be 0 to 7, not 8", () -> context().workers(8).conclude());
+        assertRefused(
                 "profile must be dev or low-latency, not slow",
-                assertThrows(UserError.class, () -> context().profile("slow").conclude())
-                        .getMessage());
+                () -> context().profile("slow").conclude());
     }
 
     @Test
@@ -186,15 +174,12 @@ class LocalClusterTest {
             assertFalse(rest.node(0).isRunning());
             rest.closeOwn();
             assertTrue(process.isAlive());
-            assertEquals(
+            assertRefused(
                     "part of the cluster in "
                             + directory
                             + " is running with different settings: berth.worker.memory.mb=1024 (was 512);"
                             + " omit that option, or run 'berth cluster stop' first",
-                    assertThrows(
-                                    UserError.class,
-                                    () -> LocalCluster.create(context().workerMemoryMb(1024)))
-                            .getMessage());
+                    () -> LocalCluster.create(context().workerMemoryMb(1024)));
         } finally {
             process.destroyForcibly();
         }
@@ -250,6 +235,10 @@ class LocalClusterTest {
                 copy.resolve("node-0").resolve("data").toString(),
                 read(copy.resolve("node-0").resolve("node.properties"))
                         .getProperty("berth.node.dir"));
+    }
+
+    private static void assertRefused(final String message, final Executable attempt) {
+        assertEquals(message, assertThrows(UserError.class, attempt).getMessage());
     }
 
     /** A process that stands for one of the cluster. */

@@ -34,7 +34,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,7 +50,7 @@ class WorkerControlTest {
     private final String endpoint = "127.0.0.1:" + address.getPort();
     private final BlockingQueue<CompletableFuture<byte[]>> waiting = new LinkedBlockingQueue<>();
     private final List<String> log = new ArrayList<>();
-    private final WorkerControl control = start();
+    @AutoClose private final WorkerControl control = start();
 
     private WorkerControl start() {
         return new WorkerControl(
@@ -70,11 +70,6 @@ class WorkerControlTest {
                                     return answer;
                                 }),
                 log::add);
-    }
-
-    @AfterEach
-    void stop() {
-        control.close();
     }
 
     @Test
