@@ -74,9 +74,7 @@ class FallbackTest {
                 "for file in $(type -ap "
                         + missing
                         + "); do mount -n --bind /dev/null $file; done; exec "
-                        + Programs.line(
-                                Scripts.java(
-                                        System.getProperty("java.class.path"), main, argument));
+                        + Programs.line(Scripts.java(main, argument));
         return Programs.run(List.of("unshare", "--mount", "bash", "-ec", script), "");
     }
 

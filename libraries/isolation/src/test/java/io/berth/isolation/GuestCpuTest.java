@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,8 +48,7 @@ class GuestCpuTest {
     void shouldTellWaitingForACpuFromBeingBlocked(final LauncherKind kind, final boolean cgroups)
             throws IOException {
         Scripts.assumeHostCan(kind);
-        try (Scripts scripts =
-                new Scripts(IsolationSettings.defaults().withKind(kind), directory, cgroups)) {
+        try (Scripts scripts = new Scripts(kind, directory, cgroups)) {
             final List<Guest> guests = new ArrayList<>();
             for (final String script : List.of("sleep 100", SPIN, SPIN, SPIN_IN_CHILDREN)) {
                 guests.add(start(scripts, "a", "f", 64, script));
@@ -73,11 +71,7 @@ class GuestCpuTest {
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void shouldCountAGuestThatExitsBeforeItIsRead(final boolean cgroups) throws IOException {
-        try (Scripts scripts =
-                new Scripts(
-                        IsolationSettings.defaults().withKind(LauncherKind.PLAIN),
-                        directory,
-                        cgroups)) {
+        try (Scripts scripts = new Scripts(LauncherKind.PLAIN, directory, cgroups)) {
             final long beforeNs = scripts.launcher.cpuTime().totalNs();
             scripts.run("until read ns _ </proc/$$/schedstat; ((ns > 200000000)); do :; done");
             final long usedNs = scripts.launcher.cpuTime().totalNs() - beforeNs;
@@ -182,16 +176,7 @@ class GuestCpuTest {
             throws IOException {
         final List<String> command =
                 List.of("taskset", "-c", cpu, "bash", "-c", "echo up; " + script);
-        final Guest guest =
-                scripts.start(
-                        new GuestSpec(
-                                command,
-                                Map.of(),
-                                scripts.code,
-                                List.of(),
-                                memoryMb,
-                                tenant,
-                                function));
+        final Guest guest = scripts.start(scripts.spec(command, memoryMb, tenant, function));
         assertEquals("up", Scripts.nextLine(guest.output()));
         return guest;
     }

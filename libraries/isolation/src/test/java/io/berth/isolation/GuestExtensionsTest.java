@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import static io.berth.isolation.Scripts.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,10 +74,6 @@ class GuestExtensionsTest {
                         programs));
     }
 
-    private static <T> T await(final CompletableFuture<T> future) {
-        return future.copy().orTimeout(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS).join();
-    }
-
     @EachKind
     void shouldStartExtensionsFirstAndReportEachExit(final LauncherKind kind) throws IOException {
         final String variables = "echo $OWN$_HANDLER$LAMBDA_TASK_ROOT";
@@ -105,8 +101,7 @@ class GuestExtensionsTest {
         assertEquals("up", Scripts.nextLine(alone.output()));
         alone.terminateRuntime();
         assertEquals("term", Scripts.nextLine(alone.output()));
-        alone.kill();
-        Scripts.endOf(alone);
+        Scripts.stop(alone);
 
         final Guest guest = start(kind, stubborn, "echo up; exec sleep 104");
         assertEquals("up", Scripts.nextLine(guest.extensions().output()));
@@ -119,8 +114,7 @@ class GuestExtensionsTest {
         assertEquals(new GuestEnd(Cause.SIGNALLED, 9), await(guest.extensions().runtimeExit()));
         Scripts.awaitGone(ofRuntime);
         assertFalse(guest.extensions().exit(0).isDone());
-        guest.kill();
-        Scripts.endOf(guest);
+        Scripts.stop(guest);
     }
 
     @ParameterizedTest
@@ -156,8 +150,7 @@ class GuestExtensionsTest {
         assertEquals(
                 Cause.OUT_OF_MEMORY,
                 await(guest.extensions().exit(0).applyToEither(guest.end(), end -> end)).cause());
-        guest.kill();
-        Scripts.endOf(guest);
+        Scripts.stop(guest);
     }
 
     @EachKind
@@ -174,8 +167,7 @@ class GuestExtensionsTest {
         final List<ProcessHandle> children = Scripts.processesOf(kind, "sleep 105");
         assertFalse(guest.end().isDone());
         guest.freeze();
-        guest.kill();
-        assertEquals(Cause.KILLED, Scripts.endOf(guest).cause());
+        assertEquals(Cause.KILLED, Scripts.stop(guest).cause());
         Scripts.awaitGone(children);
     }
 
@@ -221,8 +213,7 @@ class GuestExtensionsTest {
             Programs.await("the first listener", () -> hear(first, port).equals("first"));
             Programs.await("the second listener", () -> hear(second, port).equals("second"));
             assertEquals("", hear(first, Router.RUNTIME_API_PORT));
-            first.kill();
-            Scripts.endOf(first);
+            Scripts.stop(first);
             assertEquals("", hear(first, port));
             second.kill();
 

@@ -61,7 +61,6 @@ class GuestNetworkTest {
                 Files.writeString(directory.resolve("resolv.conf"), "nameserver 127.0.0.53\n");
         final List<String> checks =
                 Scripts.java(
-                        System.getProperty("java.class.path"),
                         MadeUpHost.class,
                         directory.toString(),
                         uplink,

@@ -42,11 +42,7 @@ class HostMountsTest {
         Scripts.assumeHostCan(LauncherKind.BUBBLEWRAP);
         Scripts.assumeHostCan(LauncherKind.RUNC);
         Scripts.assumePrograms("mke2fs");
-        final List<String> java =
-                Scripts.java(
-                        System.getProperty("java.class.path"),
-                        main,
-                        directory.resolve("disk").toString());
+        final List<String> java = Scripts.java(main, directory.resolve("disk").toString());
 
         Programs.linesOf(
                 Programs.with(
@@ -121,15 +117,14 @@ class HostMountsTest {
                         interpreter.getParent(),
                         other.getParent());
 
-        assertEquals("module\nmodule\nother\nread-only", Scripts.outputOf(scripts.start(spec)));
+        assertEquals("module\nmodule\nother\nread-only", scripts.run(spec));
         assertEquals(
                 "other",
-                Scripts.outputOf(
-                        scripts.start(
-                                scripts.spec(
-                                        List.of("cat", other.toString()),
-                                        null,
-                                        GuestSpec.DEFAULT_TMP_MB,
-                                        other))));
+                scripts.run(
+                        scripts.spec(
+                                List.of("cat", other.toString()),
+                                null,
+                                GuestSpec.DEFAULT_TMP_MB,
+                                other)));
     }
 }

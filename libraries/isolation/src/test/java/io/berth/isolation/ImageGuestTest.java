@@ -77,9 +77,7 @@ class ImageGuestTest {
             // Without root, runc shows the worker's user as 0.
             final String user =
                     kind == LauncherKind.RUNC && !GuestUser.WORKER_IS_ROOT ? "\nroot" : "";
-            assertEquals(
-                    "/app\n/usr/bin\nshown\n2\nwritten\n12" + user,
-                    Scripts.outputOf(scripts.start(spec)));
+            assertEquals("/app\n/usr/bin\nshown\n2\nwritten\n12" + user, scripts.run(spec));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -65,15 +66,7 @@ class LauncherContractTest {
         assertEquals("", Scripts.outputOf(crashes));
         assertEquals(new GuestEnd(Cause.SIGNALLED, 11), Scripts.endOf(crashes));
         final Guest missing =
-                scripts.start(
-                        new GuestSpec(
-                                List.of("./bootstrap"),
-                                Map.of(),
-                                scripts.code,
-                                List.of(),
-                                64,
-                                "tenant",
-                                "function"));
+                scripts.start(scripts.spec(List.of("./bootstrap"), 64, "tenant", "function"));
         assertTrue(Scripts.outputOf(missing).contains("bootstrap"));
         assertEquals(Cause.EXITED, Scripts.endOf(missing).cause());
     }
@@ -132,19 +125,15 @@ class LauncherContractTest {
 
     @Test
     void shouldRefuseAnEnvironmentThatNoProcessCanHave() throws IOException {
+        assertRefused(Map.of("a b", ""), "'a b' needs a name");
+        assertRefused(Map.of("A", "\0"), "NUL");
+    }
+
+    private static void assertRefused(final Map<String, String> environment, final String reason)
+            throws IOException {
         final Scripts scripts = scripts(LauncherKind.PLAIN);
-        assertTrue(
-                assertThrows(
-                                IOException.class,
-                                () -> scripts.start(scripts.spec("", Map.of("a b", ""))))
-                        .getMessage()
-                        .contains("'a b' needs a name"));
-        assertTrue(
-                assertThrows(
-                                IOException.class,
-                                () -> scripts.start(scripts.spec("", Map.of("A", "\0"))))
-                        .getMessage()
-                        .contains("NUL"));
+        final GuestSpec spec = scripts.spec("", environment);
+        assertHas(assertThrows(IOException.class, () -> scripts.start(spec)).getMessage(), reason);
     }
 
     @EachKind
@@ -156,12 +145,10 @@ class LauncherContractTest {
         final List<ProcessHandle> processes = Scripts.processesOf(kind, "sleep 101");
         assertFalse(processes.isEmpty());
         guest.freeze();
-        guest.kill();
-        assertEquals(Cause.KILLED, Scripts.endOf(guest).cause());
+        assertEquals(Cause.KILLED, Scripts.stop(guest).cause());
         Scripts.awaitGone(processes);
         final Guest starting = scripts(kind).start("sleep 100");
-        starting.kill();
-        assertEquals(Cause.KILLED, Scripts.endOf(starting).cause());
+        assertEquals(Cause.KILLED, Scripts.stop(starting).cause());
     }
 
     @EachKind
@@ -210,13 +197,12 @@ class LauncherContractTest {
                 CapPrm: 0000000000000000 NoNewPrivs: 1 0 1 2 3
                 no namespace
                 0""",
-                Scripts.outputOf(
-                                scripts.start(
-                                        scripts.spec(
-                                                script,
-                                                Map.of("WORKER", worker.toString()),
-                                                home,
-                                                bootstrap)))
+                scripts.run(
+                                scripts.spec(
+                                        script,
+                                        Map.of("WORKER", worker.toString()),
+                                        home,
+                                        bootstrap))
                         .replaceFirst("^[34]\n", ""));
     }
 
@@ -255,12 +241,8 @@ class LauncherContractTest {
                 fixed
                 same user
                 CapPrm: 0000000000000000 NoNewPrivs: 1 Seccomp: 2""",
-                Scripts.outputOf(
-                        scripts.start(
-                                scripts.spec(
-                                        List.of("/opt/bin/tool"),
-                                        layers,
-                                        GuestSpec.DEFAULT_TMP_MB))));
+                scripts.run(
+                        scripts.spec(List.of("/opt/bin/tool"), layers, GuestSpec.DEFAULT_TMP_MB)));
         assertEquals(
                 "755 read-only",
                 scripts.run(
@@ -424,8 +406,7 @@ class LauncherContractTest {
 
             assertEquals(Cause.OUT_OF_MEMORY, Scripts.endOf(guest).cause());
         } finally {
-            neighbour.kill();
-            Scripts.endOf(neighbour);
+            Scripts.stop(neighbour);
         }
     }
 
@@ -460,7 +441,7 @@ class LauncherContractTest {
             final boolean isBash = !keeps || Path.of("/bin/sh").toRealPath().endsWith("bash");
             assertEquals(
                     (isBash ? "bash bootstrap" : "bootstrap") + (keeps ? " 1" : " 0"),
-                    Scripts.outputOf(scripts.start(spec)));
+                    scripts.run(spec));
         }
     }
 
@@ -498,8 +479,7 @@ class LauncherContractTest {
                                         + Scripts.processesOf(kind, "up; sleep 102")
                                                 .get(0)
                                                 .pid())));
-        guest.kill();
-        Scripts.endOf(guest);
+        Scripts.stop(guest);
     }
 
     @ParameterizedTest

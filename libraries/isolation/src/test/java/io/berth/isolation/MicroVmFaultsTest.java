@@ -82,8 +82,7 @@ class MicroVmFaultsTest {
             Scripts.saying("well").accept(connection.join());
             assertEquals("well", Scripts.outputOf(neighbour));
             for (final Guest guest : List.of(loud, hung)) {
-                guest.kill();
-                assertEquals(GuestEnd.Cause.KILLED, Scripts.endOf(guest).cause());
+                assertEquals(GuestEnd.Cause.KILLED, Scripts.stop(guest).cause());
             }
             assertEquals(2, scripts.warnings.size(), scripts.warnings::toString);
             assertEquals(List.of(), MicroVms.monitors());

@@ -42,14 +42,7 @@ class MicroVmTest {
 
     private static GuestSpec spec(
             final Scripts scripts, final String tenant, final int memoryMb, final String script) {
-        return new GuestSpec(
-                List.of("bash", "-c", script),
-                Map.of(),
-                scripts.code,
-                List.of(),
-                memoryMb,
-                tenant,
-                "function");
+        return scripts.spec(List.of("bash", "-c", script), memoryMb, tenant, "function");
     }
 
     @Test
@@ -69,7 +62,7 @@ class MicroVmTest {
                             Path.of("/usr/lib"),
                             module.getParent());
 
-            assertEquals("42", Scripts.outputOf(scripts.start(spec)));
+            assertEquals("42", scripts.run(spec));
             assertTrue(scripts.warnings.get(0).contains("no security boundary"));
             assertEquals(
                     3,

@@ -91,8 +91,7 @@ class NothingLeftTest {
             assertEquals("worker", Scripts.nextLine(guest.output()));
             guest.freeze();
         }
-        guest.kill();
-        assertEquals(GuestEnd.Cause.KILLED, Scripts.endOf(guest).cause());
+        assertEquals(GuestEnd.Cause.KILLED, Scripts.stop(guest).cause());
     }
 
     @ParameterizedTest
@@ -113,7 +112,6 @@ class NothingLeftTest {
         final Process worker =
                 new ProcessBuilder(
                                 Scripts.java(
-                                        System.getProperty("java.class.path"),
                                         NothingLeftTest.class,
                                         directory.toString(),
                                         kind.name(),
@@ -163,7 +161,7 @@ class NothingLeftTest {
     public static void main(final String[] arguments) throws IOException {
         final Scripts scripts =
                 new Scripts(
-                        IsolationSettings.defaults().withKind(LauncherKind.valueOf(arguments[1])),
+                        LauncherKind.valueOf(arguments[1]),
                         Path.of(arguments[0]),
                         Boolean.parseBoolean(arguments[2]));
         System.out.println(Scripts.nextLine(scripts.start(STUBBORN).output()));

@@ -64,10 +64,7 @@ class OrdinaryUserTest {
 
     public static void main(final String... arguments) throws IOException {
         final Scripts scripts =
-                new Scripts(
-                        IsolationSettings.defaults().withKind(LauncherKind.valueOf(arguments[1])),
-                        Path.of(arguments[0]),
-                        false);
+                new Scripts(LauncherKind.valueOf(arguments[1]), Path.of(arguments[0]), false);
         try (scripts) {
             assertEquals("worker", scripts.run(Scripts.ASK_WORKER));
             LauncherContractTest.assertConfined(scripts);

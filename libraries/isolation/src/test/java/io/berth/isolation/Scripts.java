@@ -43,6 +43,11 @@ final class Scripts implements AutoCloseable {
     /** Whether {@link #start} launches a spare, and then gives it the function. */
     boolean usesSpares;
 
+    Scripts(final LauncherKind kind, final Path directory, final boolean useCgroups)
+            throws IOException {
+        this(IsolationSettings.defaults().withKind(kind), directory, useCgroups);
+    }
+
     Scripts(final IsolationSettings settings, final Path directory, final boolean useCgroups)
             throws IOException {
         this(
@@ -71,7 +76,7 @@ final class Scripts implements AutoCloseable {
     /** Skips the test where the host can't. */
     static Scripts of(final LauncherKind kind, final Path directory) throws IOException {
         assumeHostCan(kind);
-        return new Scripts(IsolationSettings.defaults().withKind(kind), directory, true);
+        return new Scripts(kind, directory, true);
     }
 
     static void assumeHostCan(final LauncherKind kind) {
@@ -121,6 +126,11 @@ final class Scripts implements AutoCloseable {
         return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
+    /** The command for a JVM with the class path of this one. */
+    static List<String> java(final Class<?> main, final String... arguments) {
+        return java(System.getProperty("java.class.path"), main, arguments);
+    }
+
     /** The command for a JVM. */
     static List<String> java(
             final String classPath, final Class<?> main, final String... arguments) {
@@ -150,6 +160,14 @@ final class Scripts implements AutoCloseable {
                 MEMORY_MB,
                 "tenant",
                 "function");
+    }
+
+    GuestSpec spec(
+            final List<String> command,
+            final int memoryMb,
+            final String tenant,
+            final String function) {
+        return new GuestSpec(command, Map.of(), code, List.of(), memoryMb, tenant, function);
     }
 
     GuestSpec spec(
@@ -218,12 +236,15 @@ final class Scripts implements AutoCloseable {
         final CompletableFuture<Channel> connection = new CompletableFuture<>();
         final Spare spare =
                 launcher.launchSpare(function.toSpare(WAITING, environment), connection::complete);
-        return new Waiting(
-                spare, connection.orTimeout(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS).join());
+        return new Waiting(spare, await(connection));
     }
 
     String run(final String script) throws IOException {
         return outputOf(start(script));
+    }
+
+    String run(final GuestSpec spec) throws IOException {
+        return outputOf(start(spec));
     }
 
     static String outputOf(final Guest guest) throws IOException {
@@ -232,7 +253,16 @@ final class Scripts implements AutoCloseable {
     }
 
     static GuestEnd endOf(final Guest guest) {
-        return guest.end().copy().orTimeout(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        return await(guest.end());
+    }
+
+    static GuestEnd stop(final Guest guest) {
+        guest.kill();
+        return endOf(guest);
+    }
+
+    static <T> T await(final CompletableFuture<T> future) {
+        return future.copy().orTimeout(Programs.PATIENCE_SECONDS, TimeUnit.SECONDS).join();
     }
 
     static String nextLine(final InputStream output) throws IOException {

@@ -57,8 +57,7 @@ class TmpServiceTest {
         final Path directory = Path.of(arguments[0]);
         final LauncherKind kind = LauncherKind.valueOf(arguments[1]);
         final long freeBytes = TmpService.DIRECTORY.toFile().getFreeSpace();
-        try (Scripts scripts =
-                new Scripts(IsolationSettings.defaults().withKind(kind), directory, false)) {
+        try (Scripts scripts = new Scripts(kind, directory, false)) {
             assertTrue(scripts.hasTmpOnDisk(), scripts.launcher.protections()::toString);
             LauncherContractTest.assertConfined(scripts);
             assertSizes(scripts);
@@ -81,10 +80,7 @@ class TmpServiceTest {
                             .formatted(megabytes, megabytes / 100);
             assertLinesMatch(
                     List.of("fits", ".*No space left on device"),
-                    Scripts.outputOf(
-                                    scripts.start(
-                                            scripts.spec(
-                                                    List.of("bash", "-c", fill), null, megabytes)))
+                    scripts.run(scripts.spec(List.of("bash", "-c", fill), null, megabytes))
                             .lines()
                             .toList());
         }

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +19,7 @@ class VmDrivesTest {
     @TempDir Path directory;
     private Path cache;
     private Path code;
-    private VmDrives drives;
+    @AutoClose private VmDrives drives;
     private int links;
 
     @BeforeEach
@@ -28,11 +28,6 @@ class VmDrivesTest {
         code = Scripts.writable(directory.resolve("code/file"), "public-text").getParent();
         drives = new VmDrives(cache);
         Scripts.assumePrograms("mkfs.erofs");
-    }
-
-    @AfterEach
-    void close() {
-        drives.close();
     }
 
     private Path drive(final Path... hidden) throws IOException {
