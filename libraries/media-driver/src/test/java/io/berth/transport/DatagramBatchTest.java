@@ -14,8 +14,7 @@ import java.nio.channels.DatagramChannel;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,8 +26,8 @@ import org.junit.jupiter.api.condition.OS;
 class DatagramBatchTest {
     private final DatagramBatch batch = new DatagramBatch();
     private final Random random = new Random(1);
-    private DatagramChannel sender;
-    private DatagramChannel receiver;
+    @AutoClose private DatagramChannel sender;
+    @AutoClose private DatagramChannel receiver;
     private DatagramBatch.Socket socket;
     private int sends;
     private int retries;
@@ -41,11 +40,6 @@ class DatagramBatchTest {
         sender = DatagramChannel.open();
         socket = DatagramBatch.Socket.of(sender);
         assumeTrue(socket != null, "this kernel has no UDP segmentation offload");
-    }
-
-    @AfterEach
-    void close() {
-        CloseHelper.closeAll(sender, receiver);
     }
 
     @Test

@@ -13,20 +13,17 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class DriverPortsTest {
     private static final UdpChannel RESPONSES = UdpChannel.parse("aeron:udp?endpoint=127.0.0.1:0");
 
+    @AutoClose("closeStandIns")
     private final DriverPorts ports = new DriverPorts();
+
     private final int first = new FreePorts().nextPair();
     private final List<String> log = new ArrayList<>();
-
-    @AfterEach
-    void close() {
-        ports.closeStandIns();
-    }
 
     @Test
     void shouldSkipPortsOfOtherProcessesAndReportExhaustionOnce() throws IOException {

@@ -82,14 +82,17 @@ class DriverSetupTest {
         assertTrue(publications.get(0).isConnected());
     }
 
-    private void assertReceivedInOneCycle() {
-        final Publication publication = publications.get(0);
-        for (int i = 0; i < MESSAGES; i++) {
-            while (publication.offer(message) < 0) {
+    private void sendDatagrams(final int count) {
+        for (int i = 0; i < count; i++) {
+            while (publications.get(0).offer(message) < 0) {
                 sender.work();
             }
             sender.work(); // a datagram of its own
         }
+    }
+
+    private void assertReceivedInOneCycle() {
+        sendDatagrams(MESSAGES);
         final long before = receiver.count(SystemCounterDescriptor.BYTES_RECEIVED);
 
         receiver.work();
@@ -125,14 +128,8 @@ class DriverSetupTest {
     @Test
     void shouldNotFloodASenderThatStandsStillWithQuestionsForWhatWasLost() {
         connect(1);
-        final Publication publication = publications.get(0);
         losesNext = true;
-        for (int i = 0; i < 2; i++) {
-            while (publication.offer(message) < 0) {
-                sender.work();
-            }
-            sender.work();
-        }
+        sendDatagrams(2);
         final long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < TIME_OF_LOSS_NS) {
             receiver.work();
@@ -146,12 +143,7 @@ class DriverSetupTest {
     void shouldWaitForADatagramAndAskInTimeForALostOne() {
         connect(1);
         losesNext = true;
-        for (int i = 0; i < 2; i++) {
-            while (publications.get(0).offer(message) < 0) {
-                sender.work();
-            }
-            sender.work();
-        }
+        sendDatagrams(2);
 
         int turns = 0;
         while (receiver.count(SystemCounterDescriptor.NAK_MESSAGES_SENT) < 2) {

@@ -17,8 +17,6 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
@@ -68,9 +66,7 @@ class DutyCycleTest implements DutyCycle.Duty {
     @BeforeEach
     void start() throws IOException {
         assumeTrue(Epoll.isAvailable(), "Netty's epoll transport is not available");
-        socket = DatagramChannel.open();
-        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        socket.configureBlocking(false);
+        socket = Fixtures.loopbackSocket();
         waiter.add(socket);
         loops = new MultiThreadIoEventLoopGroup(2, EpollIoHandler.newFactory());
         loops.forEach(each -> assertTrue(EpollLoop.offer(cycle, (EventLoop) each)));
@@ -105,9 +101,7 @@ class DutyCycleTest implements DutyCycle.Duty {
     void shouldWatchASocketThatIsOpenedWhileTheCycleIsLent() throws Exception {
         final Thread borrower = lend();
         final DatagramChannel first = socket;
-        final DatagramChannel second = DatagramChannel.open();
-        second.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        second.configureBlocking(false);
+        final DatagramChannel second = Fixtures.loopbackSocket();
 
         try (first) {
             run(

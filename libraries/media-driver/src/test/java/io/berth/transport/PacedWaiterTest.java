@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.api.Test;
 
 class PacedWaiterTest {
-    private int waits;
+    private final CountingWaiter counter = new CountingWaiter();
     private long nowNs;
-    private final PacedWaiter waiter = new PacedWaiter(new CountingWaiter(), () -> nowNs);
+    private final PacedWaiter waiter = new PacedWaiter(counter, () -> nowNs);
 
     @Test
     void shouldWaitAfterALoneCall() {
@@ -15,7 +15,7 @@ class PacedWaiterTest {
 
         waiter.await(1_000);
 
-        assertEquals(1, waits);
+        assertEquals(1, counter.waits);
     }
 
     @Test
@@ -24,7 +24,7 @@ class PacedWaiterTest {
 
         waiter.await(1_000);
 
-        assertEquals(0, waits);
+        assertEquals(0, counter.waits);
     }
 
     @Test
@@ -34,7 +34,7 @@ class PacedWaiterTest {
 
         waiter.await(1_000);
 
-        assertEquals(1, waits);
+        assertEquals(1, counter.waits);
     }
 
     @Test
@@ -43,7 +43,7 @@ class PacedWaiterTest {
 
         waiter.await(1_000);
 
-        assertEquals(1, waits);
+        assertEquals(1, counter.waits);
     }
 
     private void work(final int turns, final long apartNs) {
@@ -51,15 +51,5 @@ class PacedWaiterTest {
             nowNs += apartNs;
             waiter.worked();
         }
-    }
-
-    private final class CountingWaiter implements Waiter {
-        @Override
-        public void await(final long longestNs) {
-            waits++;
-        }
-
-        @Override
-        public void wake() {}
     }
 }

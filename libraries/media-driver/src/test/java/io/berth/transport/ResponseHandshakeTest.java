@@ -35,11 +35,7 @@ class ResponseHandshakeTest {
                                         .threadingMode(ThreadingMode.INVOKER)
                                         .asyncExecutorEnabled(false)
                                         .nanoClock(() -> ++driverNs));
-                Aeron aeron =
-                        Aeron.connect(
-                                DriverSetup.newClientContext(driver.aeronDirectoryName())
-                                        .driverAgentInvoker(driver.sharedAgentInvoker())
-                                        .useConductorAgentInvoker(true))) {
+                Aeron aeron = Aeron.connect(Fixtures.invokedClient(driver))) {
             final Subscription server = aeron.addSubscription(requests, 1);
             for (int callers = 0; callers < 2; callers++) {
                 final Subscription caller = aeron.addSubscription(responses, 2);

@@ -37,11 +37,7 @@ class SendBurstTest {
         driver =
                 MediaDriver.launch(
                         context.aeronDirectoryName(directory.resolve("aeron").toString()));
-        aeron =
-                Aeron.connect(
-                        DriverSetup.newClientContext(driver.aeronDirectoryName())
-                                .useConductorAgentInvoker(true)
-                                .driverAgentInvoker(driver.sharedAgentInvoker()));
+        aeron = Aeron.connect(Fixtures.invokedClient(driver));
         final String channel =
                 "aeron:udp?term-length=1m|endpoint=127.0.0.1:" + new FreePorts().next();
         aeron.addSubscription(channel, 1);

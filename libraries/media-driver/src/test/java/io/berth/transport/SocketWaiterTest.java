@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -29,21 +28,14 @@ class SocketWaiterTest {
 
     @BeforeEach
     void open() throws IOException {
-        socket = channel();
-        sender = channel();
+        socket = Fixtures.loopbackSocket();
+        sender = Fixtures.loopbackSocket();
         watched = waiter.add(socket);
     }
 
     @AfterEach
     void close() {
         CloseHelper.closeAll(sender, socket, waiter);
-    }
-
-    private static DatagramChannel channel() throws IOException {
-        final DatagramChannel channel = DatagramChannel.open();
-        channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        channel.configureBlocking(false);
-        return channel;
     }
 
     private void send() {

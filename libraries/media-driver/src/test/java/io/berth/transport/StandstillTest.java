@@ -68,9 +68,7 @@ class StandstillTest {
 
     private Aeron connect(final MediaDriver driver) {
         return Aeron.connect(
-                DriverSetup.newClientContext(driver.aeronDirectoryName())
-                        .useConductorAgentInvoker(true)
-                        .driverAgentInvoker(driver.sharedAgentInvoker())
+                Fixtures.invokedClient(driver)
                         .nanoClock(this::nanoTime)
                         .epochClock(this::epochTime)
                         .errorHandler(errorHandler));

@@ -3,12 +3,14 @@ package io.berth.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WaitingIdleStrategyTest {
-    private int waits;
+    private final CountingWaiter counter = new CountingWaiter();
     private int wakes;
     private final WaitingIdleStrategy idle =
-            new WaitingIdleStrategy(new CountingWaiter(), () -> 1_000, () -> wakes++);
+            new WaitingIdleStrategy(counter, () -> 1_000, () -> wakes++);
 
     @Test
     void shouldLookOnceMoreAfterALoneHeartbeat() {
@@ -18,21 +20,15 @@ class WaitingIdleStrategyTest {
         assertEquals(1, wakes);
     }
 
-    @Test
-    void shouldLookOnceMoreAfterAHeartbeatAndItsAnswer() {
-        idle.idle(1);
-        idle.idle(1);
-
-        assertEquals(1, turnsUntilItWaits());
-    }
-
-    @Test
-    void shouldLookOftenerTheMoreItHasFoundButNotForEver() {
-        for (int i = 0; i < 100; i++) {
+    /** Two finds are a heartbeat and its answer. */
+    @ParameterizedTest
+    @CsvSource({"2, 1", "100, 4"})
+    void shouldLookOftenerTheMoreItHasFoundButNotForEver(final int finds, final int looks) {
+        for (int i = 0; i < finds; i++) {
             idle.idle(1);
         }
 
-        assertEquals(4, turnsUntilItWaits());
+        assertEquals(looks, turnsUntilItWaits());
     }
 
     @Test
@@ -52,24 +48,14 @@ class WaitingIdleStrategyTest {
     }
 
     private int turnsUntilItWaits() {
-        final int before = waits;
+        final int before = counter.waits;
         int turns = 0;
         while (true) {
             idle.idle(0);
-            if (waits > before) {
+            if (counter.waits > before) {
                 return turns;
             }
             turns++;
         }
-    }
-
-    private final class CountingWaiter implements Waiter {
-        @Override
-        public void await(final long longestNs) {
-            waits++;
-        }
-
-        @Override
-        public void wake() {}
     }
 }
