@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class NodeBuildsTest {
     private static final String RUNTIME = "nodejs20.x";
 
     private Project project;
-    private NpmRegistry registry;
+    @AutoClose private NpmRegistry registry;
 
     @BeforeEach
     void publish(@TempDir final Path scratch) throws Exception {
@@ -41,13 +41,6 @@ class NodeBuildsTest {
         registry.publish("leaf", "2.0.0", Map.of());
         registry.publish("branch", "1.0.0", Map.of("leaf", "^1"));
         registry.publish("tool", "1.0.0", Map.of());
-    }
-
-    @AfterEach
-    void stop() {
-        if (registry != null) {
-            registry.close();
-        }
     }
 
     private String resultOf(final Archive archive, final String file) throws Exception {

@@ -1,5 +1,6 @@
 package io.berth.code;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -218,18 +219,12 @@ class ArchiveTest {
     @Test
     void shouldTakeAZipAboveLambdasLimitUnlessItsListWouldFillTheHeap() throws IOException {
         assertEquals(Archive.MAX_BYTES, Archive.of(large(1, "")).unpackedBytes());
-        assertTrue(
-                assertThrows(
-                                BadCode.TooLarge.class,
-                                () -> Archive.of(large(900, "c".repeat(60_000))))
-                        .getMessage()
-                        .contains("50 MB in its list of files"));
-        assertTrue(
-                assertThrows(
-                                BadCode.TooLarge.class,
-                                () -> Archive.of(large(Archive.MAX_ENTRIES, "")))
-                        .getMessage()
-                        .contains("100000 files"));
+        assertTooLarge("50 MB in its list of files", large(900, "c".repeat(60_000)));
+        assertTooLarge("100000 files", large(Archive.MAX_ENTRIES, ""));
+    }
+
+    private static void assertTooLarge(final String reason, final Path zip) {
+        assertHas(assertThrows(BadCode.TooLarge.class, () -> Archive.of(zip)).getMessage(), reason);
     }
 
     private static byte[] bytecode(final int flags, final long sourceTime, final int sourceSize) {

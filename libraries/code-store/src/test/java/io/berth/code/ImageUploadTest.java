@@ -88,15 +88,7 @@ class ImageUploadTest {
                         (digest, file) -> {
                             throw full;
                         });
-        assertSame(
-                full,
-                assertThrows(
-                        IOException.class,
-                        () ->
-                                upload.add(
-                                        Sha256.of(layer),
-                                        layer.length,
-                                        new ByteArrayInputStream(layer))));
+        assertSame(full, assertThrows(IOException.class, () -> MemoryImages.add(upload, layer)));
     }
 
     @ParameterizedTest
@@ -111,8 +103,7 @@ class ImageUploadTest {
         final byte[] tar = Tars.of("a", "b");
         final ImageUpload upload = nodes.newUpload();
         upload.reuse(new ImageLayer("0".repeat(64), bytes, unpacked, entries, List.of()));
-        assertRefused(
-                limit, () -> upload.add(Sha256.of(tar), tar.length, new ByteArrayInputStream(tar)));
+        assertRefused(limit, () -> MemoryImages.add(upload, tar));
     }
 
     @Test

@@ -36,9 +36,13 @@ final class MemoryImages implements CodeSource {
     StoredImage upload(final byte[]... layers) throws IOException {
         final ImageUpload upload = newUpload();
         for (final byte[] layer : layers) {
-            upload.add(Sha256.of(layer), layer.length, new ByteArrayInputStream(layer));
+            add(upload, layer);
         }
         return imageOf(upload.layers());
+    }
+
+    static void add(final ImageUpload upload, final byte[] layer) throws IOException {
+        upload.add(Sha256.of(layer), layer.length, new ByteArrayInputStream(layer));
     }
 
     static StoredImage imageOf(final List<ImageLayer> layers) {

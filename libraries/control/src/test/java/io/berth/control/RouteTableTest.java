@@ -7,16 +7,15 @@ import com.sun.net.httpserver.HttpServer;
 import io.berth.control.RouteTable.Login;
 import io.berth.metrics.HttpServers;
 import io.berth.schemas.protocol.KeyRole;
+import io.berth.testing.Http;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
 import io.berth.wire.Identity;
 import io.berth.wire.PublicKey;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.URI;
+import java.net.http.HttpHeaders;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -109,27 +108,22 @@ class RouteTableTest {
 
     /** Sends a request in the operator's name, with the MAC that {@code maker} can compute. */
     private int statusOfMac(final Identity maker) throws IOException {
-        final HttpURLConnection first = postAsOperator();
-        final String challenge = first.getHeaderField(ControlGate.CHALLENGE);
-        final RequestMac mac =
-                new RequestMac(maker, PublicKey.parse(first.getHeaderField(ControlGate.AGREE)));
-        final HttpURLConnection second = postAsOperator();
-        second.setRequestProperty(ControlGate.CHALLENGE, challenge);
-        second.setRequestProperty(
-                ControlGate.MAC,
-                HexFormat.of().formatHex(mac.of(ControlGate.signed(challenge, "/watched", null))));
-        return second.getResponseCode();
+        final HttpHeaders first = postAsOperator().send().headers();
+        final String challenge = first.firstValue(ControlGate.CHALLENGE).orElseThrow();
+        final PublicKey agreed = PublicKey.parse(first.firstValue(ControlGate.AGREE).orElseThrow());
+        final byte[] mac =
+                new RequestMac(maker, agreed).of(ControlGate.signed(challenge, "/watched", null));
+        return postAsOperator()
+                .header(ControlGate.CHALLENGE, challenge)
+                .header(ControlGate.MAC, HexFormat.of().formatHex(mac))
+                .send()
+                .statusCode();
     }
 
-    private HttpURLConnection postAsOperator() throws IOException {
-        final URI uri =
-                URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/watched");
-        final HttpURLConnection http =
-                (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-        http.setRequestMethod("POST");
-        http.setRequestProperty(ControlGate.KEY, OPERATOR.publicKey().toString());
-        http.setRequestProperty(ControlGate.AGREE, "yes");
-        return http;
+    private Http postAsOperator() {
+        return Http.post("http://127.0.0.1:" + server.getAddress().getPort() + "/watched", "")
+                .header(ControlGate.KEY, OPERATOR.publicKey().toString())
+                .header(ControlGate.AGREE, "yes");
     }
 
     private static RouteTable openTable() {

@@ -16,21 +16,16 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class MetricsServerTest implements Monitored {
     private volatile String whyNotReady = "an election runs";
-    private final MetricsServer server = start(0);
+    @AutoClose private final MetricsServer server = start(0);
 
     private MetricsServer start(final int port) {
         return MetricsServer.start(
                 new InetSocketAddress("127.0.0.1", port), this, IllegalStateException::new);
-    }
-
-    @AfterEach
-    void close() {
-        server.close();
     }
 
     @Override

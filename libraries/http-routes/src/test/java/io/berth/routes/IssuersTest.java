@@ -59,26 +59,9 @@ class IssuersTest {
                         List.of("read", "write"),
                         IdentitySource.parse("querystring.token"));
         final Authorizer jwt = new Authorizer.Jwt("https://a.example", List.of("web"), List.of());
-        final Site site =
-                Site.empty("web")
-                        .withRoutes(
-                                List.of(
-                                        new HttpRoute(
-                                                "GET",
-                                                "/",
-                                                "f",
-                                                PayloadFormat.V1,
-                                                pool,
-                                                null,
-                                                false),
-                                        new HttpRoute(
-                                                "PUT",
-                                                "/",
-                                                "f",
-                                                PayloadFormat.V2,
-                                                jwt,
-                                                null,
-                                                false)));
+        final HttpRoute get = new HttpRoute("GET", "/", "f", PayloadFormat.V1, pool, null, false);
+        final HttpRoute put = new HttpRoute("PUT", "/", "f", PayloadFormat.V2, jwt, null, false);
+        final Site site = Site.empty("web").withRoutes(List.of(get, put));
         assertEquals(site, SiteJson.parse(SiteJson.of(site)));
         assertEquals(2, Issuers.hintsFor(site.routes()).size());
     }

@@ -48,22 +48,8 @@ class SiteTest {
                                             true,
                                             60),
                                     true),
-                            new HttpRoute(
-                                    "*",
-                                    "$default",
-                                    "g",
-                                    PayloadFormat.V2,
-                                    new Authorizer.Closed("JWT"),
-                                    null,
-                                    false),
-                            new HttpRoute(
-                                    "PUT",
-                                    "/",
-                                    "g",
-                                    PayloadFormat.V2,
-                                    Authorizer.IAM,
-                                    null,
-                                    false)));
+                            protectedRoute("*", "$default", new Authorizer.Closed("JWT")),
+                            protectedRoute("PUT", "/", Authorizer.IAM)));
 
     @Test
     void shouldNormalizeWhatPeopleTypeAndReadWhatItStores() {
@@ -98,6 +84,11 @@ class SiteTest {
                 assertNotNull(refused.getMessage());
             }
         }
+    }
+
+    private static HttpRoute protectedRoute(
+            final String method, final String path, final Authorizer authorizer) {
+        return new HttpRoute(method, path, "g", PayloadFormat.V2, authorizer, null, false);
     }
 
     private static Site parse(final String json) throws IOException {

@@ -43,7 +43,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,8 +61,8 @@ class RegistriesTest {
     private final SampleImage image = new SampleImage(1, 2);
     private final byte[] top = image.layers.get(1);
     @TempDir private Path dir;
-    private MockRegistry registry;
-    private MockRegistry other;
+    @AutoClose private MockRegistry registry;
+    @AutoClose private MockRegistry other;
     private List<String> origins = List.of();
     private Duration patience = RegistryHttp.PATIENCE;
 
@@ -71,12 +71,6 @@ class RegistriesTest {
         registry = new MockRegistry(image);
         other = new MockRegistry(image);
         logIn(Map.of("username", "ann", "password", "secret"));
-    }
-
-    @AfterEach
-    void stop() {
-        registry.close();
-        other.close();
     }
 
     private void logIn(final Map<String, String> entry) throws IOException {
@@ -146,6 +140,10 @@ class RegistriesTest {
         assertRefused("nested too deeply", () -> resolve("app", ""));
     }
 
+    private static ObjectNode topOf(final SampleImage image) {
+        return (ObjectNode) image.descriptors.get(1);
+    }
+
     static Stream<Map.Entry<String, Consumer<SampleImage>>> faults() {
         return Stream.of(
                 Map.entry("built for windows/amd64", it -> it.config.put("os", "windows")),
@@ -161,21 +159,14 @@ class RegistriesTest {
                         it ->
                                 it.descriptors.addAll(
                                         Collections.nCopies(127, it.descriptors.get(0)))),
-                Map.entry(
-                        "10 GB", it -> ((ObjectNode) it.descriptors.get(1)).put("size", 10L << 30)),
-                Map.entry(
-                        "10 GB",
-                        it -> ((ObjectNode) it.descriptors.get(1)).put("size", Long.MAX_VALUE)),
-                Map.entry(
-                        "no valid size",
-                        it -> ((ObjectNode) it.descriptors.get(1)).put("size", -1)),
-                Map.entry(
-                        "not a SHA-256",
-                        it -> ((ObjectNode) it.descriptors.get(1)).put("digest", "sha256:../x")),
+                Map.entry("10 GB", it -> topOf(it).put("size", 10L << 30)),
+                Map.entry("10 GB", it -> topOf(it).put("size", Long.MAX_VALUE)),
+                Map.entry("no valid size", it -> topOf(it).put("size", -1)),
+                Map.entry("not a SHA-256", it -> topOf(it).put("digest", "sha256:../x")),
                 Map.entry(
                         "unencrypted",
                         it ->
-                                ((ObjectNode) it.descriptors.get(1))
+                                topOf(it)
                                         .put(
                                                 "mediaType",
                                                 "application/vnd.oci.image.layer.v1.tar+encrypted")));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.berth.templates.Application;
-import io.berth.templates.Inputs;
+import io.berth.templates.Plans;
 import io.berth.templates.Position;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -39,17 +38,7 @@ class PublishedServicesTest {
         assertFalse(files.isEmpty());
         final List<Position> silent = new ArrayList<>();
         for (final Path file : files) {
-            final Application plan =
-                    Templates.read(
-                            file,
-                            new Inputs(
-                                    "acme",
-                                    null,
-                                    null,
-                                    null,
-                                    Map.of(),
-                                    Map.of(),
-                                    label -> "http://" + label + ".test/"));
+            final Application plan = Templates.read(file, Plans.inputs(null));
             Documents.load(file)
                     .get("functions")
                     .entries()
