@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.OperatorRequests.SetPerSandbox;
-import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.WorkerRequests.BookingUse;
 import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.message.WorkerRequests.WorkerGoodbye;
@@ -112,45 +111,14 @@ class AllocationTest {
 
     private static PlacementCommands.FunctionSettings settings(
             final String name, final String tenant, final long reserved, final int provisioned) {
-        final PlacementCommands.FunctionSettings plain = Cell.settings(name);
-        return new PlacementCommands.FunctionSettings(
-                tenant,
-                name,
-                plain.kind(),
-                plain.code(),
-                plain.timeoutNs(),
-                plain.keepAliveNs(),
-                plain.expectedStartUpNs(),
-                plain.memoryMb(),
-                reserved,
-                plain.maxQueued(),
-                provisioned,
-                0,
-                "");
+        return FunctionMaker.of(tenant, name)
+                .reserved(reserved)
+                .provisioned(provisioned)
+                .settings();
     }
 
     private void setKeepAlive(final KeepAlivePolicy keepAlive) {
-        final PolicySettings d = PolicySettings.defaults(4);
-        cell.machine.receive(
-                cell.nowNs,
-                new SetPolicy(
-                        Cell.ADMIN,
-                        9,
-                        new PolicySettings(
-                                d.placement(),
-                                keepAlive,
-                                d.bestOf(),
-                                d.highLoadPermille(),
-                                d.unreservedFloor(),
-                                d.scaleUpSize(),
-                                d.scaleUpPeriodNs(),
-                                d.provisionSize(),
-                                d.provisionPeriodNs(),
-                                d.quantumMb(),
-                                d.standingQueueNs(),
-                                d.suspectFailures(),
-                                d.suspectNs())));
-        cell.check();
+        cell.policy(PolicySettings.defaults(4).with(p -> p.keepAlive = keepAlive));
     }
 
     // ---- waiting, granted, evicted, started

@@ -41,8 +41,7 @@ class BookingOperatorTest {
     }
 
     private void send(final IngressMessage message) {
-        cell.machine.receive(cell.nowNs, message);
-        cell.check();
+        cell.receive(message);
     }
 
     /** So many runs have begun under the only booking that was used. */
@@ -69,8 +68,7 @@ class BookingOperatorTest {
     }
 
     private void restart() {
-        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
-        cell.check();
+        cell.reload();
     }
 
     // ---- held and running

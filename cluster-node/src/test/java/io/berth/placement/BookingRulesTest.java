@@ -49,14 +49,6 @@ class BookingRulesTest {
         return cell.machine.state().cell.get(ClusterTable.COMPLETED);
     }
 
-    /** Time goes by while the worker is heard. */
-    private void live(final int ms) {
-        for (int i = 0; i < ms; i += 500) {
-            cell.pass(500);
-            worker.pulse();
-        }
-    }
-
     private void assertOver(final InvocationState end, final long token, final long lastRun) {
         final Said over = cell.out.last("bookingOver");
         assertEquals(token, over.longArg(5));
@@ -190,12 +182,12 @@ class BookingRulesTest {
     void shouldStopTheSandboxOfACancelledBookingThatDoesNotEnd() {
         final Said placed = book();
         worker.use(placed, 1, 0);
-        live(20_000);
+        cell.live(20_000, worker);
         client.cancel(0, 1);
         assertEquals(placed.longArg(5), cell.out.only("cancelRun").longArg(6));
-        live(4_500);
+        cell.live(4_500, worker);
         assertFalse(cell.out.has("stopSandbox"));
-        live(1_000);
+        cell.live(1_000, worker);
         assertTrue(cell.out.has("stopSandbox"));
         assertEquals(1, inFlight(), "still the worker's word");
         worker.bookingOver(WorkerEventKind.BOOKING_ENDED, placed, 9);
@@ -207,22 +199,22 @@ class BookingRulesTest {
     @Test
     void shouldRevokeABookingOfWhichItsWorkerDoesNotTellAndThenStopItsSandbox() {
         final Said placed = book();
-        live(1_500);
+        cell.live(1_500, worker);
         assertFalse(cell.out.has("revokeToken"));
-        live(500);
+        cell.live(500, worker);
         assertEquals(placed.longArg(5), cell.out.only("revokeToken").longArg(6));
-        live(4_500);
+        cell.live(4_500, worker);
         assertFalse(cell.out.has("stopSandbox"), "a run may have begun just before");
-        live(1_000);
+        cell.live(1_000, worker);
         assertTrue(cell.out.has("stopSandbox"));
     }
 
     @Test
     void shouldKeepABookingOfWhichItsWorkerHasToldBeyondTheDeadlineOfItsInvoke() {
         final Said placed = book();
-        live(1_000);
+        cell.live(1_000, worker);
         worker.use(placed, 0, 0);
-        live(60_000);
+        cell.live(60_000, worker);
         assertFalse(cell.out.has("revokeToken"));
         assertFalse(cell.out.has("stopSandbox"));
         assertEquals(1, inFlight());
@@ -233,9 +225,9 @@ class BookingRulesTest {
         worker.use();
         client.invoke(0, 1, function, MAY_WAIT | MAY_BOOK, 1_000);
         worker.startLast();
-        live(1_500);
+        cell.live(1_500, worker);
         assertFalse(cell.out.has("revokeToken"));
-        live(500);
+        cell.live(500, worker);
         assertTrue(cell.out.has("revokeToken"));
     }
 
@@ -245,7 +237,7 @@ class BookingRulesTest {
     void shouldTellThatTheLastRunIsNotKnownAndCountTheSlotAsLongAsARunMayTake() {
         final Said placed = book();
         worker.use(placed, 5, 0);
-        live(20_000);
+        cell.live(20_000, worker);
         cell.closeSession(worker.session);
         cell.pass(3_100);
         assertOver(InvocationState.LOST, placed.longArg(5), -1);
@@ -258,9 +250,7 @@ class BookingRulesTest {
     @Test
     void shouldFreeTheSlotAtOnceWhenTheWorkerSaysGoodbye() {
         final Said placed = book();
-        cell.machine.receive(
-                cell.nowNs, new WorkerGoodbye(worker.session, worker.id, worker.epoch));
-        cell.check();
+        cell.receive(new WorkerGoodbye(worker.session, worker.id, worker.epoch));
         assertOver(InvocationState.LOST, placed.longArg(5), -1);
         assertEquals(0, inFlight());
     }
@@ -321,7 +311,7 @@ class BookingRulesTest {
                 Snapshots.load(Snapshots.save(cell.machine), out.asOutput());
         assertEquals(cell.machine.structuralDigest(), copy.structuralDigest());
         cell.machine = copy;
-        live(5_000);
+        cell.live(5_000, worker);
         worker.bookingOver(WorkerEventKind.BOOKING_ENDED, placed, 4);
         assertEquals(4, out.only("bookingOver").longArg(6));
         client.invoke(0, 2, function, MAY_WAIT | MAY_BOOK);

@@ -1,6 +1,7 @@
 package io.berth.placement;
 
 import static io.berth.placement.Messages.message;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.berth.placement.RecordingOutput.Said;
@@ -10,6 +11,7 @@ import io.berth.placement.message.ClientRequests.ClientResync;
 import io.berth.placement.message.ClientRequests.ClientResyncRequest;
 import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.ClientRequests.Release;
+import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorMessages;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DescribeCellEpoch;
@@ -31,7 +33,6 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.ArrayList;
@@ -68,13 +69,30 @@ public final class Cell {
     static Cell started(final ClusterSettings settings, final int featureLevel) {
         final Cell cell = new Cell();
         cell.machine.newTerm(cell.nowNs, 1, 0, featureLevel);
-        cell.machine.receive(cell.nowNs, new InitialiseCell(ADMIN, 1, settings));
-        cell.check();
+        cell.receive(new InitialiseCell(ADMIN, 1, settings));
         return cell;
     }
 
     void check() {
         assertNull(machine.brokenInvariant());
+    }
+
+    /** Hands the state machine a message, and checks the invariants. */
+    void receive(final IngressMessage message) {
+        machine.receive(nowNs, message);
+        check();
+    }
+
+    /** Hands over an operator's request, and returns the reason in its result. */
+    RejectReason ask(final IngressMessage request) {
+        receive(request);
+        return (RejectReason) out.last("adminResult").args()[4];
+    }
+
+    /** Replaces the state machine with one that is loaded from its snapshot. */
+    void reload() {
+        machine = Snapshots.load(Snapshots.save(machine), out.asOutput());
+        check();
     }
 
     long newSession() {
@@ -93,20 +111,20 @@ public final class Cell {
         }
     }
 
+    /** Lets the time pass in steps of half a second, after each of which these workers pulse. */
+    void live(final int ms, final Worker... workers) {
+        for (int i = 0; i < ms; i += 500) {
+            pass(500);
+            for (final Worker worker : workers) {
+                worker.pulse();
+            }
+        }
+    }
+
     // ---- functions
 
     static PlacementCommands.FunctionSettings settings(final String name) {
-        return new PlacementCommands.FunctionSettings(
-                "acme",
-                name,
-                SandboxKind.SYNTHETIC,
-                "",
-                3_000 * MS,
-                60_000 * MS,
-                50 * MS,
-                128,
-                PlacementCommands.FunctionSettings.NONE_RESERVED,
-                100);
+        return FunctionMaker.named(name).settings();
     }
 
     public long function(final String name) {
@@ -115,8 +133,7 @@ public final class Cell {
 
     public long function(final PlacementCommands.FunctionSettings settings) {
         functions.put(settings.name(), settings);
-        machine.receive(nowNs, new CreateFunction(ADMIN, 7, settings));
-        check();
+        receive(new CreateFunction(ADMIN, 7, settings));
         final Said result = out.last("adminResult");
         if (result.args()[4] != RejectReason.NONE) {
             throw new AssertionError(result.toString());
@@ -125,41 +142,20 @@ public final class Cell {
     }
 
     public void tenantLimit(final String tenant, final int limit) {
-        machine.receive(nowNs, new SetTenant(ADMIN, 8, tenant, limit, 1, 100_000));
-        check();
+        receive(new SetTenant(ADMIN, 8, tenant, limit, 1, 100_000));
     }
 
     void policy(final PolicySettings policy) {
-        machine.receive(nowNs, new SetPolicy(ADMIN, 9, policy));
-        check();
-        if (out.last("adminResult").args()[4] != RejectReason.NONE) {
-            throw new AssertionError(out.last("adminResult").toString());
-        }
+        assertEquals(RejectReason.NONE, ask(new SetPolicy(ADMIN, 9, policy)));
     }
 
     void keepAlive(final KeepAlivePolicy keepAlive) {
-        final PolicySettings p = machine.state().policy;
-        policy(
-                new PolicySettings(
-                        p.placement(),
-                        keepAlive,
-                        p.bestOf(),
-                        p.highLoadPermille(),
-                        p.unreservedFloor(),
-                        p.scaleUpSize(),
-                        p.scaleUpPeriodNs(),
-                        p.provisionSize(),
-                        p.provisionPeriodNs(),
-                        p.quantumMb(),
-                        p.standingQueueNs(),
-                        p.suspectFailures(),
-                        p.suspectNs()));
+        policy(machine.state().policy.with(p -> p.keepAlive = keepAlive));
     }
 
     /** An operator raises the cell epoch. @return the answer. */
     Said raise(final int epoch, final long settleMs, final boolean ignoreShown) {
-        machine.receive(nowNs, new RaiseCellEpoch(ADMIN, 10, epoch, settleMs * MS, ignoreShown));
-        check();
+        receive(new RaiseCellEpoch(ADMIN, 10, epoch, settleMs * MS, ignoreShown));
         return out.last("cellEpochReply");
     }
 
@@ -196,65 +192,47 @@ public final class Cell {
                 final long functionId,
                 final int flags,
                 final long deadlineMs) {
-            machine.receive(
-                    nowNs,
-                    message(
-                            Invoke.class,
-                            session,
-                            id,
-                            slot,
-                            sequence,
-                            functionId,
-                            deadlineMs * MS,
-                            100,
-                            flags,
-                            0,
-                            255));
-            check();
+            receive(request(slot, sequence, functionId, flags, deadlineMs));
+        }
+
+        /** Returns an Invoke of 100 bytes with priority 0 and no zone, for a test to change. */
+        Invoke request(
+                final int slot,
+                final long sequence,
+                final long functionId,
+                final int flags,
+                final long deadlineMs) {
+            final Invoke invoke = message(Invoke.class, session, id, slot, sequence, functionId);
+            invoke.deadlineNs = deadlineMs * MS;
+            invoke.payloadLength = 100;
+            invoke.flags = flags;
+            invoke.zone = 255;
+            return invoke;
         }
 
         void invokeIn(final int zone, final int slot, final long sequence, final long functionId) {
-            machine.receive(
-                    nowNs,
-                    message(
-                            Invoke.class,
-                            session,
-                            id,
-                            slot,
-                            sequence,
-                            functionId,
-                            5_000 * MS,
-                            100,
-                            MAY_WAIT,
-                            0,
-                            zone));
-            check();
+            final Invoke invoke = request(slot, sequence, functionId, MAY_WAIT, 5_000);
+            invoke.zone = zone;
+            receive(invoke);
         }
 
         void cancel(final int slot, final long sequence) {
-            machine.receive(nowNs, new Cancel(session, id, slot, sequence));
-            check();
+            receive(new Cancel(session, id, slot, sequence));
         }
 
         void release(final int slot, final long sequence, final long token) {
-            machine.receive(nowNs, new Release(session, id, slot, sequence, token));
-            check();
+            receive(new Release(session, id, slot, sequence, token));
         }
 
         void resync(final int slot, final long sequence) {
-            machine.receive(
-                    nowNs,
+            receive(
                     new ClientResync(
                             session, id, List.of(new ClientResyncRequest(slot, sequence))));
-            check();
         }
 
         void resume(final long onSession) {
             session = onSession;
-            machine.receive(
-                    nowNs,
-                    new ClientHello(onSession, 0, 77, 78, id, secretHigh, secretLow, 0, 0, slots));
-            check();
+            receive(new ClientHello(onSession, 0, 77, 78, id, secretHigh, secretLow, 0, 0, slots));
         }
     }
 
@@ -263,8 +241,7 @@ public final class Cell {
     }
 
     Client client(final long session, final int slots) {
-        machine.receive(nowNs, new ClientHello(session, 0, session, 5, 0, 0, 0, 0, 0, slots));
-        check();
+        receive(new ClientHello(session, 0, session, 5, 0, 0, 0, 0, 0, slots));
         return new Client(out.last("clientWelcome"));
     }
 
@@ -301,8 +278,7 @@ public final class Cell {
 
         Said hello(final long onSession, final long nonce, final int memoryMb) {
             out.clear();
-            machine.receive(
-                    nowNs,
+            receive(
                     new WorkerHello(
                             onSession,
                             nonce,
@@ -319,7 +295,6 @@ public final class Cell {
                             endpoint,
                             labels,
                             guestOverheadMb));
-            check();
             if (out.has("workerWelcome")) {
                 final Said welcome = out.last("workerWelcome");
                 session = onSession;
@@ -358,8 +333,7 @@ public final class Cell {
 
         void pulse() {
             applyAll();
-            machine.receive(
-                    nowNs,
+            receive(
                     message(
                             WorkerPulse.class,
                             session,
@@ -368,7 +342,6 @@ public final class Cell {
                             applied,
                             nextEvent - 1,
                             ++pulse));
-            check();
         }
 
         /** The last word on a booking. */
@@ -403,8 +376,7 @@ public final class Cell {
 
         /** Takes bookings. */
         public void use() {
-            machine.receive(nowNs, message(BookingUse.class, session, id, epoch));
-            check();
+            receive(message(BookingUse.class, session, id, epoch));
         }
 
         /** Tells of runs of 10 ms under a booking. */
@@ -415,8 +387,7 @@ public final class Cell {
             use.completed = completed;
             use.failed = failed;
             use.add(placed.longArg(6), placed.longArg(5), runs * 10 * MS, runs, runs);
-            machine.receive(nowNs, use);
-            check();
+            receive(use);
         }
 
         void report(final long reportId, final long... sandboxLastRunning) {
@@ -431,11 +402,9 @@ public final class Cell {
                                 0,
                                 SandboxState.IDLE));
             }
-            machine.receive(
-                    nowNs,
+            receive(
                     new WorkerReport(
                             session, id, epoch, reportId, applied, nextEvent - 1, 0, true, slots));
-            check();
         }
 
         /** Answers the newest start command. @return the sandbox. */
@@ -448,6 +417,14 @@ public final class Cell {
 
     Worker worker(final String name) {
         return worker(name, 1, 1024);
+    }
+
+    /** Registers a worker of 1024 MB in this zone. */
+    Worker workerIn(final int zone, final String name) {
+        final Worker worker = new Worker(name, 1);
+        worker.zone = zone;
+        worker.hello(newSession(), 1, 1024);
+        return worker;
     }
 
     public Worker worker(final String name, final long incarnation, final int memoryMb) {

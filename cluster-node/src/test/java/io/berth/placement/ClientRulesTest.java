@@ -130,8 +130,7 @@ class ClientRulesTest {
     @Test
     void shouldForgetAClientAtItsGoodbye() {
         client.invoke(0, 1, function, Cell.MAY_WAIT, 60_000);
-        cell.machine.receive(cell.nowNs, new ClientGoodbye(client.session, client.id));
-        cell.check();
+        cell.receive(new ClientGoodbye(client.session, client.id));
         assertEquals(0, cell.machine.state().clients.size());
         assertEquals(0, cell.machine.state().invocations.size());
     }

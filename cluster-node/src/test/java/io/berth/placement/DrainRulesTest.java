@@ -70,13 +70,6 @@ class DrainRulesTest {
         return describe(worker).state();
     }
 
-    private Cell.Worker workerIn(final int zone, final String name) {
-        final Cell.Worker worker = cell.new Worker(name, 1);
-        worker.zone = zone;
-        worker.hello(cell.newSession(), 1, 1024);
-        return worker;
-    }
-
     private Said invoke() {
         client.invoke(slot++, 1, function, Cell.MAY_WAIT, 60_000);
         return cell.out.said.get(cell.out.said.size() - 1);
@@ -92,20 +85,6 @@ class DrainRulesTest {
 
     private void end(final Cell.Worker worker, final long sandbox) {
         worker.event(WorkerEventKind.COMPLETED, sandbox, cell.out.last("placed").longArg(5));
-    }
-
-    private void reload() {
-        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
-        cell.check();
-    }
-
-    private void live(final int ms, final Cell.Worker... workers) {
-        for (int i = 0; i < ms; i += 500) {
-            cell.pass(500);
-            for (final Cell.Worker worker : workers) {
-                worker.pulse();
-            }
-        }
     }
 
     private Set<Long> stopped() {
@@ -233,7 +212,7 @@ class DrainRulesTest {
         drain("w1", 20 * SECOND);
         cell.closeSession(first.session);
         assertEquals(WorkerState.DISCONNECTED, stateOf(first));
-        reload();
+        cell.reload();
         first.hello(cell.newSession(), 2, 1024);
         assertEquals(WorkerState.DRAINING, stateOf(first));
         first.hello(cell.newSession(), 3, 1024);
@@ -264,7 +243,7 @@ class DrainRulesTest {
         final Cell.Worker next = cell.worker("w1", 2, 1024);
         assertEquals(WorkerState.ACTIVE, stateOf(next));
         assertFalse(describe(next).drained());
-        live(2_000, next);
+        cell.live(2_000, next);
         assertEquals(WorkerState.ACTIVE, stateOf(next), "nor does the deadline concern it");
     }
 
@@ -280,7 +259,7 @@ class DrainRulesTest {
         cell.pass(999);
         assertFalse(cell.out.has("stopSandbox"));
         assertEquals(MS, describe(first).drainRemainingNs());
-        reload();
+        cell.reload();
         cell.pass(1);
         assertEquals(Set.of(sandbox), stopped());
         assertEquals(0, describe(first).drainRemainingNs());
@@ -298,10 +277,10 @@ class DrainRulesTest {
         cell.out.clear();
         drain("w1", SECOND);
         drain("w1", 2 * SECOND);
-        live(1_500, first);
+        cell.live(1_500, first);
         assertFalse(cell.out.has("stopSandbox"), "replaced by a later one");
         drain("w1", 0);
-        live(2_000, first);
+        cell.live(2_000, first);
         assertFalse(cell.out.has("stopSandbox"), "taken back");
         assertEquals(-1, describe(first).drainRemainingNs());
         drain("w1", MS);
@@ -317,7 +296,7 @@ class DrainRulesTest {
         drain("w1", SECOND);
         undrain("w1");
         drain("w1", 0);
-        live(1_500, first);
+        cell.live(1_500, first);
         assertFalse(cell.out.has("stopSandbox"));
     }
 
@@ -395,7 +374,7 @@ class DrainRulesTest {
         assertEquals(3, describe(first).sandboxes());
         cell.out.clear();
         drain("w1", 0);
-        live(1_000, first);
+        cell.live(1_000, first);
         assertFalse(cell.out.has("stopSandbox"), "nobody can take their place");
         final Cell.Worker second = cell.worker("w2");
         cell.pass(100);
@@ -404,7 +383,7 @@ class DrainRulesTest {
         for (final Said start : starts) {
             assertEquals(second.id, start.longArg(1));
             assertFalse(cell.out.has("stopSandbox"), "not all have started");
-            reload();
+            cell.reload();
             second.event(WorkerEventKind.STARTED, start.longArg(4), 0);
         }
         assertEquals(3, cell.out.all("stopSandbox").size(), "all have started");
@@ -428,8 +407,7 @@ class DrainRulesTest {
         drain("old", 0);
         cell.pass(50);
         cell.out.clear();
-        cell.machine.receive(cell.nowNs, new DeleteFunction(Cell.ADMIN, 5, "acme", "p"));
-        cell.check();
+        cell.receive(new DeleteFunction(Cell.ADMIN, 5, "acme", "p"));
         final int atOnce = cell.out.all("stopSandbox").size();
         assertTrue(atOnce > 0 && atOnce < count, atOnce + " in one entry");
         for (int i = 0; i < 5; i++) {
@@ -485,11 +463,11 @@ class DrainRulesTest {
         }
         assertEquals(count, describe(many).sandboxes());
         evacuate(0, 0);
-        live(1_000, many);
+        cell.live(1_000, many);
         cell.out.clear();
         restore(0);
-        reload();
-        live(1_000, many);
+        cell.reload();
+        cell.live(1_000, many);
         assertFalse(cell.out.has("startSandbox"), "none is missing");
         assertFalse(cell.out.has("stopSandbox"), "and none is too many");
     }
@@ -498,20 +476,20 @@ class DrainRulesTest {
 
     @Test
     void shouldDrainTheZoneAndThoseThatComeToIt() {
-        final Cell.Worker second = workerIn(1, "w2");
+        final Cell.Worker second = cell.workerIn(1, "w2");
         cell.closeSession(second.session);
         assertEquals(RejectReason.NONE, evacuate(1, 0));
         assertEquals(WorkerState.ACTIVE, stateOf(first), "another zone");
         second.hello(cell.newSession(), 2, 1024);
         assertEquals(WorkerState.DRAINING, stateOf(second), "resumed there");
-        final Cell.Worker third = workerIn(1, "w3");
+        final Cell.Worker third = cell.workerIn(1, "w3");
         assertEquals(WorkerState.DRAINING, stateOf(third), "registered there");
         cell.closeSession(third.session);
         final Cell.Worker again = cell.new Worker("w3", 2);
         again.zone = 1;
         again.hello(cell.newSession(), 1, 1024);
         assertEquals(WorkerState.DRAINING, stateOf(again), "a new incarnation there");
-        reload();
+        cell.reload();
         cell.machine.receive(cell.nowNs, new DescribePolicy(Cell.ADMIN, 9));
         assertEquals(2, cell.out.last("policyReply").longArg(4));
         assertTrue(describe(again).drained());
@@ -545,10 +523,10 @@ class DrainRulesTest {
         cell.out.clear();
         evacuate(0, SECOND);
         evacuate(0, 3 * SECOND);
-        live(2_000, first);
+        cell.live(2_000, first);
         assertFalse(cell.out.has("stopSandbox"), "the newer deadline counts");
-        reload();
-        live(1_000, first);
+        cell.reload();
+        cell.live(1_000, first);
         assertEquals(Set.of(sandbox), stopped());
     }
 }

@@ -12,14 +12,12 @@ import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EvictionTest {
-    private static final long MS = Cell.MS;
 
     private Cell cell = Cell.started();
     private Robots robots = new Robots(cell);
@@ -29,20 +27,12 @@ class EvictionTest {
     private long function(
             final String name, final int memoryMb, final long startUpMs, final int provisioned) {
         return cell.function(
-                new PlacementCommands.FunctionSettings(
-                        "acme",
-                        name,
-                        SandboxKind.SYNTHETIC,
-                        "",
-                        3_000 * MS,
-                        3_600_000 * MS,
-                        startUpMs * MS,
-                        memoryMb,
-                        PlacementCommands.FunctionSettings.NONE_RESERVED,
-                        100,
-                        provisioned,
-                        0,
-                        ""));
+                FunctionMaker.named(name)
+                        .keepAliveMs(3_600_000)
+                        .startUpMs(startUpMs)
+                        .memoryMb(memoryMb)
+                        .provisioned(provisioned)
+                        .settings());
     }
 
     private void run(final long function, final int times) {
@@ -222,22 +212,7 @@ class EvictionTest {
         robots.add("w1", 0, 128);
         final long idle = function("idle", 128, 50, 0);
         run(idle, 1);
-        final long picky =
-                cell.function(
-                        new PlacementCommands.FunctionSettings(
-                                "acme",
-                                "picky",
-                                SandboxKind.SYNTHETIC,
-                                "",
-                                3_000 * MS,
-                                60_000 * MS,
-                                50 * MS,
-                                128,
-                                PlacementCommands.FunctionSettings.NONE_RESERVED,
-                                100,
-                                0,
-                                0,
-                                "gpu"));
+        final long picky = cell.function(FunctionMaker.named("picky").labels("gpu").settings());
         client.invoke(0, ++sequence, picky, Cell.MAY_WAIT);
         robots.settle();
         robots.pass(1_000);
@@ -319,8 +294,7 @@ class EvictionTest {
         final Cell.Worker worker = makeOneOfTwoMakeWay(large);
         final long stopped = cell.out.last("stopSandbox").longArg(4);
         client.cancel(1, 1);
-        cell.machine.receive(cell.nowNs, new DeleteFunction(Cell.ADMIN, 9, "acme", "large"));
-        cell.check();
+        cell.receive(new DeleteFunction(Cell.ADMIN, 9, "acme", "large"));
         final long next = function("next", 128, 50, 0);
         final FunctionTable functions = cell.machine.state().functions;
         assertTrue(ClusterIds.index(next) != ClusterIds.index(large));

@@ -2,7 +2,7 @@ package io.berth.placement;
 
 import io.berth.schemas.protocol.SandboxKind;
 
-/** Settings of a function under test: those of {@link Cell#settings} but for what is said. */
+/** Settings of a function under test: the defaults below, except for what is said. */
 public final class FunctionMaker {
     private final String tenant;
     private final String name;
@@ -13,6 +13,8 @@ public final class FunctionMaker {
     private int scaleUpSize;
     private long keepAliveMs = 60_000;
     private long timeoutMs = 3_000;
+    private long startUpMs = 50;
+    private SandboxKind kind = SandboxKind.SYNTHETIC;
     private String code = "";
     private String labels = "";
 
@@ -64,6 +66,16 @@ public final class FunctionMaker {
         return this;
     }
 
+    FunctionMaker startUpMs(final long ms) {
+        startUpMs = ms;
+        return this;
+    }
+
+    FunctionMaker kind(final SandboxKind sandboxKind) {
+        kind = sandboxKind;
+        return this;
+    }
+
     FunctionMaker labels(final String text) {
         labels = text;
         return this;
@@ -78,11 +90,11 @@ public final class FunctionMaker {
         return new PlacementCommands.FunctionSettings(
                 tenant,
                 name,
-                SandboxKind.SYNTHETIC,
+                kind,
                 code,
                 timeoutMs * Cell.MS,
                 keepAliveMs * Cell.MS,
-                50 * Cell.MS,
+                startUpMs * Cell.MS,
                 memoryMb,
                 reserved,
                 maxQueued,

@@ -29,8 +29,7 @@ class InvocationQueriesTest {
     }
 
     private InvocationDescription describe(final long invocationId) {
-        cell.machine.receive(cell.nowNs, new DescribeInvocation(Cell.ADMIN, 5, invocationId));
-        cell.check();
+        cell.receive(new DescribeInvocation(Cell.ADMIN, 5, invocationId));
         final Said said = cell.out.last("invocationPage");
         assertEquals(RejectReason.NONE, said.args()[2]);
         assertEquals(1, page(said).size());
@@ -38,9 +37,7 @@ class InvocationQueriesTest {
     }
 
     private RejectReason cancel(final long invocationId) {
-        cell.machine.receive(cell.nowNs, new CancelInvocation(Cell.ADMIN, 6, invocationId));
-        cell.check();
-        return (RejectReason) cell.out.last("adminResult").args()[4];
+        return cell.ask(new CancelInvocation(Cell.ADMIN, 6, invocationId));
     }
 
     private long waitingId() {
@@ -240,9 +237,7 @@ class InvocationQueriesTest {
     }
 
     private RejectReason forget(final String worker) {
-        cell.machine.receive(cell.nowNs, new ForgetWorker(Cell.ADMIN, 7, worker));
-        cell.check();
-        return (RejectReason) cell.out.last("adminResult").args()[4];
+        return cell.ask(new ForgetWorker(Cell.ADMIN, 7, worker));
     }
 
     private List<InvocationDescription> list() {

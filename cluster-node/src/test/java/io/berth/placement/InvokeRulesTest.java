@@ -1,6 +1,5 @@
 package io.berth.placement;
 
-import static io.berth.placement.Messages.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,28 +15,16 @@ import io.berth.placement.state.PlacementState;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
 
 class InvokeRulesTest {
-    private static final long MS = Cell.MS;
 
     private final Cell cell = Cell.started();
 
     private static PlacementCommands.FunctionSettings limited(
             final long reserved, final int maxQueued) {
-        return new PlacementCommands.FunctionSettings(
-                "acme",
-                "f",
-                SandboxKind.SYNTHETIC,
-                "",
-                3_000 * MS,
-                60_000 * MS,
-                50 * MS,
-                128,
-                reserved,
-                maxQueued);
+        return FunctionMaker.named("f").reserved(reserved).maxQueued(maxQueued).settings();
     }
 
     private RejectReason rejection() {
@@ -55,20 +42,9 @@ class InvokeRulesTest {
     void shouldRejectAPayloadAboveTheLimit() {
         final long function = cell.function("f");
         final Cell.Client client = cell.client();
-        cell.machine.receive(
-                cell.nowNs,
-                message(
-                        Invoke.class,
-                        client.session,
-                        client.id,
-                        0,
-                        1,
-                        function,
-                        1_000 * MS,
-                        65_537,
-                        0,
-                        0,
-                        255));
+        final Invoke invoke = client.request(0, 1, function, 0, 1_000);
+        invoke.payloadLength = 65_537;
+        cell.machine.receive(cell.nowNs, invoke);
         final Said rejected = cell.out.only("rejected");
         assertEquals(RejectReason.PAYLOAD_TOO_LARGE, rejected.args()[4]);
         assertEquals(65_536, rejected.longArg(8));
@@ -248,21 +224,10 @@ class InvokeRulesTest {
         final long sandbox = worker.startLast();
         final int[] priorities = {2, 1, 1, 0};
         for (int slot = 1; slot <= 4; slot++) {
-            cell.machine.receive(
-                    cell.nowNs,
-                    message(
-                            Invoke.class,
-                            client.session,
-                            client.id,
-                            slot,
-                            1,
-                            function,
-                            9_000 * MS,
-                            1,
-                            1,
-                            priorities[slot - 1],
-                            255));
-            cell.check();
+            final Invoke invoke = client.request(slot, 1, function, 1, 9_000);
+            invoke.payloadLength = 1;
+            invoke.priority = priorities[slot - 1];
+            cell.receive(invoke);
         }
         assertEquals(0, cell.out.last("waiting").longArg(6), "before all others");
         for (final int expected : new int[] {4, 2, 3, 1}) {
@@ -293,8 +258,7 @@ class InvokeRulesTest {
         final long function = cell.function("f");
         final Cell.Client client = cell.client();
         client.invoke(0, 1, function, Cell.MAY_WAIT);
-        cell.machine.receive(cell.nowNs, new DeleteFunction(1, 1, "acme", "f"));
-        cell.check();
+        cell.receive(new DeleteFunction(1, 1, "acme", "f"));
         assertEquals(RejectReason.UNKNOWN_FUNCTION, rejection());
         assertEquals(0, cell.machine.state().functions.size());
         assertTrue(cell.function("f") != function, "an id never recurs");
@@ -336,18 +300,7 @@ class InvokeRulesTest {
 
     private static PlacementCommands.FunctionSettings ofTenant(
             final String tenant, final String name) {
-        final PlacementCommands.FunctionSettings f = Cell.settings(name);
-        return new PlacementCommands.FunctionSettings(
-                tenant,
-                name,
-                f.kind(),
-                f.code(),
-                f.timeoutNs(),
-                f.keepAliveNs(),
-                f.expectedStartUpNs(),
-                f.memoryMb(),
-                f.reservedConcurrency(),
-                f.maxQueued());
+        return FunctionMaker.of(tenant, name).settings();
     }
 
     @Test
@@ -381,20 +334,13 @@ class InvokeRulesTest {
         return cell.out.last("startSandbox").longArg(1);
     }
 
-    private static Cell.Worker workerIn(final Cell cell, final String name, final int zone) {
-        final Cell.Worker worker = cell.new Worker(name, 1);
-        worker.zone = zone;
-        worker.hello(cell.newSession(), 1, 1024);
-        return worker;
-    }
-
     @Test
     void shouldPreferTheZoneThatAnInvokeAsksForWarmAndCold() {
         final Cell fresh = Cell.started();
         final long id = fresh.function("f");
         final Cell.Worker[] hosts = new Cell.Worker[4];
         for (int zone = 0; zone < hosts.length; zone++) {
-            hosts[zone] = workerIn(fresh, "w" + zone, zone);
+            hosts[zone] = fresh.workerIn(zone, "w" + zone);
         }
         final Cell.Client caller = fresh.client();
         final long[] warm = new long[hosts.length];

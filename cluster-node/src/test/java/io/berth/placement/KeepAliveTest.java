@@ -11,7 +11,6 @@ import io.berth.placement.state.HistogramTable;
 import io.berth.placement.state.RecordTable;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.PlacementKind;
-import io.berth.schemas.protocol.SandboxKind;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("concurrent")
 class KeepAliveTest {
-    private static final long MS = Cell.MS;
 
     private final Cell cell = Cell.started();
     private final Robots robots = new Robots(cell);
@@ -27,22 +25,12 @@ class KeepAliveTest {
     private final Cell.Client client = cell.client();
     private long sequence;
 
-    private long function(final String name, final long keepAliveNs, final int provisioned) {
+    private long function(final String name, final long keepAliveMs, final int provisioned) {
         return cell.function(
-                new PlacementCommands.FunctionSettings(
-                        "acme",
-                        name,
-                        SandboxKind.SYNTHETIC,
-                        "",
-                        3_000 * MS,
-                        keepAliveNs,
-                        50 * MS,
-                        128,
-                        PlacementCommands.FunctionSettings.NONE_RESERVED,
-                        100,
-                        provisioned,
-                        0,
-                        ""));
+                FunctionMaker.named(name)
+                        .keepAliveMs(keepAliveMs)
+                        .provisioned(provisioned)
+                        .settings());
     }
 
     private void run(final long function) {
@@ -69,7 +57,7 @@ class KeepAliveTest {
 
     @Test
     void shouldKeepAnIdleSandboxForItsKeepAliveAndNoLonger() {
-        final long f = function("f", 120_000 * MS, 0);
+        final long f = function("f", 120_000, 0);
         run(f);
         robots.pass(119_500);
         assertEquals(1, sandboxes());
@@ -79,10 +67,10 @@ class KeepAliveTest {
 
     @Test
     void shouldCountARaisedKeepAliveForWhatIsIdleAlready() {
-        final long f = function("f", 120_000 * MS, 0);
+        final long f = function("f", 120_000, 0);
         run(f);
         robots.pass(100_000);
-        function("f", 180_000 * MS, 0);
+        function("f", 180_000, 0);
         robots.pass(79_500);
         assertEquals(1, sandboxes());
         robots.pass(500);
@@ -91,9 +79,9 @@ class KeepAliveTest {
 
     @Test
     void shouldStopAtTheFormerTimeWhereTheKeepAliveIsLowered() {
-        final long f = function("f", 120_000 * MS, 0);
+        final long f = function("f", 120_000, 0);
         run(f);
-        function("f", 1_000 * MS, 0);
+        function("f", 1_000, 0);
         robots.pass(119_500);
         assertEquals(1, sandboxes());
         robots.pass(500);
@@ -102,7 +90,7 @@ class KeepAliveTest {
 
     @Test
     void shouldKeepNoHistogramUnderFixed() {
-        final long f = function("f", 600_000 * MS, 0);
+        final long f = function("f", 600_000, 0);
         run(f);
         robots.passMinutes(2);
         run(f);
@@ -115,7 +103,7 @@ class KeepAliveTest {
     @Test
     void shouldKeepForHoursUnderGreedyDual() {
         cell.keepAlive(KeepAlivePolicy.GREEDY_DUAL);
-        run(function("f", 1_000 * MS, 0));
+        run(function("f", 1_000, 0));
         robots.passMinutes(300);
         assertEquals(1, sandboxes());
     }
@@ -123,7 +111,7 @@ class KeepAliveTest {
     @Test
     void shouldStopWhatGreedyDualKeptWhenFixedIsBack() {
         cell.keepAlive(KeepAlivePolicy.GREEDY_DUAL);
-        run(function("f", 120_000 * MS, 0));
+        run(function("f", 120_000, 0));
         robots.passMinutes(61);
         cell.keepAlive(KeepAlivePolicy.FIXED);
         robots.restart();
@@ -133,7 +121,7 @@ class KeepAliveTest {
 
     @Test
     void shouldKeepWhatIsIdleAlreadyWhenGreedyDualComes() {
-        run(function("f", 120_000 * MS, 0));
+        run(function("f", 120_000, 0));
         robots.passMinutes(1);
         cell.keepAlive(KeepAlivePolicy.GREEDY_DUAL);
         robots.passMinutes(30);
@@ -145,7 +133,7 @@ class KeepAliveTest {
     /** Idle for 30 minutes so many times. */
     private long learned(final int idleTimes) {
         cell.keepAlive(KeepAlivePolicy.HISTOGRAM);
-        final long f = function("f", 600_000 * MS, 0);
+        final long f = function("f", 600_000, 0);
         for (int i = 0; i < idleTimes; i++) {
             run(f);
             robots.passMinutes(30);
@@ -228,8 +216,7 @@ class KeepAliveTest {
     @Test
     void shouldNotPrewarmADeletedFunction() {
         learned(5);
-        cell.machine.receive(cell.nowNs, new DeleteFunction(Cell.ADMIN, 9, "acme", "f"));
-        cell.check();
+        cell.receive(new DeleteFunction(Cell.ADMIN, 9, "acme", "f"));
         robots.passMinutes(30);
         assertEquals(0, sandboxes());
         assertEquals(0, cell.machine.state().histograms.size());
@@ -255,17 +242,10 @@ class KeepAliveTest {
         learned(5);
         final long large =
                 cell.function(
-                        new PlacementCommands.FunctionSettings(
-                                "acme",
-                                "large",
-                                SandboxKind.SYNTHETIC,
-                                "",
-                                3_000 * MS,
-                                600_000 * MS,
-                                50 * MS,
-                                1_000,
-                                PlacementCommands.FunctionSettings.NONE_RESERVED,
-                                100));
+                        FunctionMaker.named("large")
+                                .keepAliveMs(600_000)
+                                .memoryMb(1_000)
+                                .settings());
         robots.passMinutes(26);
         client.invoke(1, 1, large, Cell.MAY_WAIT);
         robots.settle();
@@ -306,7 +286,7 @@ class KeepAliveTest {
     @Test
     void shouldKeepABusyFunctionForTheTailOnly() {
         cell.keepAlive(KeepAlivePolicy.HISTOGRAM);
-        final long f = function("f", 600_000 * MS, 0);
+        final long f = function("f", 600_000, 0);
         for (int i = 0; i < 8; i++) {
             run(f);
             robots.pass(5_000);
@@ -362,7 +342,7 @@ class KeepAliveTest {
     @Test
     void shouldLeaveProvisionedSandboxesAlone() {
         cell.keepAlive(KeepAlivePolicy.HISTOGRAM);
-        final long f = function("f", 600_000 * MS, 1);
+        final long f = function("f", 600_000, 1);
         for (int i = 0; i < 6; i++) {
             run(f);
             robots.passMinutes(30);
@@ -374,7 +354,7 @@ class KeepAliveTest {
     @Test
     void shouldMeasureTheIdleTimeToTheArrivalNotToTheGrant() {
         cell.keepAlive(KeepAlivePolicy.HISTOGRAM);
-        final long f = function("f", 1_000 * MS, 0);
+        final long f = function("f", 1_000, 0);
         run(f);
         robots.pass(59_000);
         robots.startsHang(true);
@@ -391,7 +371,7 @@ class KeepAliveTest {
     @Test
     void shouldCountNoIdleTimeWhileSomethingIsInFlight() {
         cell.keepAlive(KeepAlivePolicy.HISTOGRAM);
-        final long f = function("f", 600_000 * MS, 0);
+        final long f = function("f", 600_000, 0);
         client.invoke(0, ++sequence, f, Cell.MAY_WAIT);
         robots.settle();
         robots.pass(2_000);

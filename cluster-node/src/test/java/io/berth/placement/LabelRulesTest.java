@@ -31,12 +31,9 @@ class LabelRulesTest {
     }
 
     private RejectReason create(final String name, final String labels) {
-        cell.machine.receive(
-                cell.nowNs,
+        return cell.ask(
                 new CreateFunction(
                         Cell.ADMIN, 1, FunctionMaker.named(name).labels(labels).settings()));
-        cell.check();
-        return (RejectReason) cell.out.last("adminResult").args()[4];
     }
 
     private int version() {
@@ -77,11 +74,6 @@ class LabelRulesTest {
                 .reduce((a, b) -> b)
                 .orElseThrow()
                 .labels();
-    }
-
-    private void reload() {
-        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
-        cell.check();
     }
 
     private static String numbered(final int count) {
@@ -143,7 +135,7 @@ class LabelRulesTest {
         function("f", "ssd,gpu");
         assertEquals("gpu,ssd", labelsOf(worker));
         assertEquals("gpu,ssd", labelsOf("f"));
-        reload();
+        cell.reload();
         assertEquals("gpu,ssd", labelsOf(worker));
         assertEquals("gpu,ssd", labelsOf("f"));
     }
@@ -155,7 +147,7 @@ class LabelRulesTest {
         }
         assertEquals(RejectReason.TOO_MANY_LABELS, create("f", "l0,x,y"));
         assertEquals(RejectReason.NONE, create("f", "l0,x,x"), "one was left");
-        reload();
+        cell.reload();
         assertEquals(RejectReason.TOO_MANY_LABELS, create("g", "z"));
         assertEquals(RejectReason.TOO_MANY_LABELS, create("f", "z"), "an update too");
         final Cell.Worker last = cell.new Worker("last", 1);
@@ -221,7 +213,7 @@ class LabelRulesTest {
         cell.out.clear();
         invoke(function, 0);
         assertEquals(RejectReason.NO_CAPACITY, rejection().args()[4], "disconnected");
-        reload();
+        cell.reload();
         cell.out.clear();
         invoke(function, 0);
         assertEquals(RejectReason.NO_CAPACITY, rejection().args()[4], "loaded");
@@ -283,7 +275,7 @@ class LabelRulesTest {
         preferred.hello(cell.newSession(), 1, 1024);
         worker("w3", "");
         final long function = function("f", "runtime=python,runtime/python3.12");
-        reload();
+        cell.reload();
 
         invoke(function, Cell.MAY_WAIT);
         assertEquals(preferred.id, cell.out.only("startSandbox").longArg(1));
@@ -292,9 +284,7 @@ class LabelRulesTest {
         invoke(function, Cell.MAY_WAIT);
         assertFalse(cell.out.has("startSandbox"), "the call waits for the worker that is full");
 
-        cell.machine.receive(
-                cell.nowNs, new WorkerGoodbye(preferred.session, preferred.id, preferred.epoch));
-        cell.check();
+        cell.receive(new WorkerGoodbye(preferred.session, preferred.id, preferred.epoch));
         assertEquals(other.id, cell.out.only("startSandbox").longArg(1));
         final long sandbox = other.startLast();
         assertEquals(sandbox, cell.out.last("placed").longArg(6));
@@ -319,12 +309,10 @@ class LabelRulesTest {
         }
         assertFalse(cell.out.has("startSandbox"));
 
-        cell.machine.receive(
-                cell.nowNs,
+        cell.receive(
                 how.equals("evacuate")
                         ? new EvacuateZone(Cell.ADMIN, 4, preferred.zone, 0)
                         : new DrainWorker(Cell.ADMIN, 4, "w2", 0));
-        cell.check();
         assertEquals(other.id, cell.out.only("startSandbox").longArg(1));
     }
 

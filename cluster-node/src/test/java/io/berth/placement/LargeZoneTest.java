@@ -29,8 +29,7 @@ class LargeZoneTest {
         caller.invoke(0, 1, here, Cell.MAY_WAIT, 60_000);
         final Said start = large.out.last("startSandbox");
         large.out.clear();
-        large.machine.receive(large.nowNs, new EvacuateZone(Cell.ADMIN, 1, 7, 10 * SECOND));
-        large.check();
+        large.receive(new EvacuateZone(Cell.ADMIN, 1, 7, 10 * SECOND));
         final int active = large.machine.state().candidates.size();
         assertTrue(active >= count - 2 * WorkerDrains.MAX_WORKERS && active > 0, "in steps");
         caller.invoke(1, 1, here, Cell.MAY_WAIT, 60_000);
@@ -41,8 +40,7 @@ class LargeZoneTest {
         assertEquals(0, large.machine.state().candidates.size());
         assertFalse(large.out.has("startSandbox"));
         assertEquals(start.longArg(4), large.out.all("stopSandbox").get(0).longArg(4), "the start");
-        large.machine.receive(large.nowNs, new RestoreZone(Cell.ADMIN, 1, 7));
-        large.check();
+        large.receive(new RestoreZone(Cell.ADMIN, 1, 7));
         assertTrue(large.out.has("startSandbox"), "as soon as the first is back");
         passEntries(large);
         assertEquals(count, large.machine.state().candidates.size());
@@ -62,8 +60,7 @@ class LargeZoneTest {
         final long sandbox = last.startLast();
         last.event(WorkerEventKind.COMPLETED, sandbox, large.out.last("placed").longArg(5));
         large.out.clear();
-        large.machine.receive(large.nowNs, new EvacuateZone(Cell.ADMIN, 1, 0, 0));
-        large.check();
+        large.receive(new EvacuateZone(Cell.ADMIN, 1, 0, 0));
         assertTrue(large.machine.state().isActive(ClusterIds.index(last.id)), "not reached yet");
         caller.invoke(1, 1, here, Cell.MAY_WAIT, 60_000);
         assertFalse(large.out.has("placed"));

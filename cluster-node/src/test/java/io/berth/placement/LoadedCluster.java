@@ -119,8 +119,7 @@ final class LoadedCluster {
         load.speed = host.speed;
         load.isFaulty = host.isFaulty;
         more.accept(load);
-        cell.machine.receive(cell.nowNs, pulse);
-        cell.check();
+        cell.receive(pulse);
     }
 
     long function(final String name) {
@@ -130,17 +129,15 @@ final class LoadedCluster {
     long function(
             final String tenant, final String name, final long timeoutMs, final long reserved) {
         return cell.function(
-                new PlacementCommands.FunctionSettings(
-                        tenant,
-                        name,
-                        SandboxKind.PROCESS,
-                        "0".repeat(64),
-                        timeoutMs * MS,
-                        600_000 * MS,
-                        0,
-                        128,
-                        reserved,
-                        1_000));
+                FunctionMaker.of(tenant, name)
+                        .kind(SandboxKind.PROCESS)
+                        .code("0".repeat(64))
+                        .timeoutMs(timeoutMs)
+                        .keepAliveMs(600_000)
+                        .startUpMs(0)
+                        .reserved(reserved)
+                        .maxQueued(1_000)
+                        .settings());
     }
 
     /** A function whose calls compute for 10 ms. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.message.ClientRequests.Invoke;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.state.ClusterIds;
@@ -168,19 +167,7 @@ class LoadedCopyTest {
         onBoth(
                 machine ->
                         machine.receive(
-                                cell.nowNs,
-                                message(
-                                        Invoke.class,
-                                        client.session,
-                                        client.id,
-                                        0,
-                                        1,
-                                        function,
-                                        5_000 * Cell.MS,
-                                        100,
-                                        MAY_WAIT,
-                                        0,
-                                        255)));
+                                cell.nowNs, client.request(0, 1, function, MAY_WAIT, 5_000)));
         assertTrue(cell.out.has("startSandbox"), "it takes starts again");
     }
 }

@@ -1,6 +1,5 @@
 package io.berth.placement;
 
-import static io.berth.placement.Messages.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,19 +36,8 @@ class MaxPayloadTest {
 
     private void invoke(final long function, final int length) {
         final Cell.Client client = cell.client();
-        cell.machine.receive(
-                cell.nowNs,
-                message(
-                        Invoke.class,
-                        client.session,
-                        client.id,
-                        0,
-                        1,
-                        function,
-                        1_000 * Cell.MS,
-                        length,
-                        0,
-                        0,
-                        255));
+        final Invoke invoke = client.request(0, 1, function, 0, 1_000);
+        invoke.payloadLength = length;
+        cell.machine.receive(cell.nowNs, invoke);
     }
 }

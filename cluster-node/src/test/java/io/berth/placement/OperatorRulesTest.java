@@ -12,7 +12,6 @@ import io.berth.placement.message.OperatorRequests.InitialiseCell;
 import io.berth.placement.message.OperatorRequests.ListFunctions;
 import io.berth.placement.state.ClusterSettings;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
 
@@ -100,30 +99,18 @@ class OperatorRulesTest {
     }
 
     private static PlacementCommands.FunctionSettings function(
-            final String tenant, final String name, final long timeoutNs, final int memoryMb) {
-        return new PlacementCommands.FunctionSettings(
-                tenant,
-                name,
-                SandboxKind.SYNTHETIC,
-                "",
-                timeoutNs,
-                60_000 * MS,
-                50 * MS,
-                memoryMb,
-                PlacementCommands.FunctionSettings.NONE_RESERVED,
-                100);
+            final String tenant, final String name, final long timeoutMs, final int memoryMb) {
+        return FunctionMaker.of(tenant, name).timeoutMs(timeoutMs).memoryMb(memoryMb).settings();
     }
 
     private static RejectReason create(
             final Cell cell, final PlacementCommands.FunctionSettings settings) {
-        cell.machine.receive(cell.nowNs, new CreateFunction(Cell.ADMIN, 9, settings));
-        cell.check();
+        cell.receive(new CreateFunction(Cell.ADMIN, 9, settings));
         return reason(cell);
     }
 
     private static RejectReason initialise(final Cell cell, final ClusterSettings settings) {
-        cell.machine.receive(cell.nowNs, new InitialiseCell(Cell.ADMIN, 9, settings));
-        cell.check();
+        cell.receive(new InitialiseCell(Cell.ADMIN, 9, settings));
         return reason(cell);
     }
 
@@ -154,11 +141,9 @@ class OperatorRulesTest {
     @Test
     void shouldRefuseAFunctionOutOfRange() {
         final Cell cell = Cell.started();
-        assertEquals(
-                RejectReason.INVALID_ARGUMENT, create(cell, function("acme", "", 1_000 * MS, 128)));
+        assertEquals(RejectReason.INVALID_ARGUMENT, create(cell, function("acme", "", 1_000, 128)));
         assertEquals(RejectReason.INVALID_ARGUMENT, create(cell, function("acme", "f", 0, 128)));
-        assertEquals(
-                RejectReason.INVALID_ARGUMENT, create(cell, function("acme", "f", 1_000 * MS, 0)));
+        assertEquals(RejectReason.INVALID_ARGUMENT, create(cell, function("acme", "f", 1_000, 0)));
         cell.machine.receive(cell.nowNs, new ListFunctions(Cell.ADMIN, 10, 0));
         assertTrue(cell.out.listed("functionPage").isEmpty());
     }
@@ -166,14 +151,12 @@ class OperatorRulesTest {
     @Test
     void shouldSayWhichTableIsFull() {
         final Cell cell = Cell.started(bounded(1, 2, 10, 4));
-        assertEquals(RejectReason.NONE, create(cell, function("a", "f", 1_000 * MS, 128)));
-        assertEquals(
-                RejectReason.TOO_MANY_TENANTS, create(cell, function("b", "f", 1_000 * MS, 128)));
+        assertEquals(RejectReason.NONE, create(cell, function("a", "f", 1_000, 128)));
+        assertEquals(RejectReason.TOO_MANY_TENANTS, create(cell, function("b", "f", 1_000, 128)));
         cell.tenantLimit("b", 10);
         assertEquals(RejectReason.TOO_MANY_TENANTS, reason(cell));
-        assertEquals(RejectReason.NONE, create(cell, function("a", "g", 1_000 * MS, 128)));
-        assertEquals(
-                RejectReason.TOO_MANY_FUNCTIONS, create(cell, function("a", "h", 1_000 * MS, 128)));
+        assertEquals(RejectReason.NONE, create(cell, function("a", "g", 1_000, 128)));
+        assertEquals(RejectReason.TOO_MANY_FUNCTIONS, create(cell, function("a", "h", 1_000, 128)));
     }
 
     @Test
@@ -201,7 +184,7 @@ class OperatorRulesTest {
         assertEquals(id, cell.function("f"));
         assertEquals(1, cell.out.last("adminResult").longArg(3));
         cell.out.clear();
-        assertEquals(RejectReason.NONE, create(cell, function("acme", "f", 9_000 * MS, 256)));
+        assertEquals(RejectReason.NONE, create(cell, function("acme", "f", 9_000, 256)));
         assertEquals(id, cell.out.last("adminResult").longArg(2));
         assertEquals(2, cell.out.last("adminResult").longArg(3));
         assertEquals(sandbox, cell.out.only("stopSandbox").longArg(4));
@@ -237,39 +220,32 @@ class OperatorRulesTest {
     }
 
     private static PlacementCommands.FunctionSettings limited(
-            final long reserved, final int maxQueued, final long keepAliveNs) {
-        final PlacementCommands.FunctionSettings f = Cell.settings("f");
-        return new PlacementCommands.FunctionSettings(
-                f.tenant(),
-                f.name(),
-                f.kind(),
-                f.code(),
-                f.timeoutNs(),
-                keepAliveNs,
-                f.expectedStartUpNs(),
-                f.memoryMb(),
-                reserved,
-                maxQueued);
+            final long reserved, final int maxQueued, final long keepAliveMs) {
+        return FunctionMaker.named("f")
+                .keepAliveMs(keepAliveMs)
+                .reserved(reserved)
+                .maxQueued(maxQueued)
+                .settings();
     }
 
     @Test
     void shouldApplyOtherLimitsAtOnceAndKeepEverySandbox() {
         final Cell cell = Cell.started();
-        final long id = cell.function(limited(0, 2, 60_000 * MS));
+        final long id = cell.function(limited(0, 2, 60_000));
         final Cell.Worker worker = cell.worker("w1");
         final Cell.Client client = cell.client();
         client.invoke(0, 1, id, Cell.MAY_WAIT);
         assertEquals(RejectReason.FUNCTION_DISABLED, cell.out.last("rejected").args()[4]);
         assertTrue(cell.out.all("startSandbox").isEmpty(), "none is allowed");
 
-        assertEquals(RejectReason.NONE, create(cell, limited(1, 2, 60_000 * MS)));
+        assertEquals(RejectReason.NONE, create(cell, limited(1, 2, 60_000)));
         assertEquals(1, cell.out.last("adminResult").longArg(3), "the same version");
         client.invoke(0, 2, id, Cell.MAY_WAIT);
         client.invoke(1, 1, id, Cell.MAY_WAIT);
         final long sandbox = worker.startLast();
         worker.event(WorkerEventKind.COMPLETED, sandbox, cell.out.last("placed").longArg(5));
         worker.event(WorkerEventKind.COMPLETED, sandbox, cell.out.last("placed").longArg(5));
-        assertEquals(RejectReason.NONE, create(cell, limited(1, 0, 1_000 * MS)));
+        assertEquals(RejectReason.NONE, create(cell, limited(1, 0, 1_000)));
         assertEquals(1, cell.out.last("adminResult").longArg(3), "the same version");
         assertTrue(cell.out.all("stopSandbox").isEmpty(), "its warm sandbox stays");
 

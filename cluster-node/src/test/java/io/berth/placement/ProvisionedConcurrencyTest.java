@@ -10,10 +10,8 @@ import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.ClusterTable;
-import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
 
@@ -26,20 +24,11 @@ class ProvisionedConcurrencyTest {
 
     private PlacementCommands.FunctionSettings settings(
             final String name, final int memoryMb, final long timeoutMs, final int provisioned) {
-        return new PlacementCommands.FunctionSettings(
-                "acme",
-                name,
-                SandboxKind.SYNTHETIC,
-                "",
-                timeoutMs * MS,
-                60_000 * MS,
-                50 * MS,
-                memoryMb,
-                PlacementCommands.FunctionSettings.NONE_RESERVED,
-                100,
-                provisioned,
-                0,
-                "");
+        return FunctionMaker.named(name)
+                .timeoutMs(timeoutMs)
+                .memoryMb(memoryMb)
+                .provisioned(provisioned)
+                .settings();
     }
 
     private long provision(final int provisioned) {
@@ -49,8 +38,7 @@ class ProvisionedConcurrencyTest {
     }
 
     private OperatorPages.FunctionDescription described() {
-        cell.machine.receive(cell.nowNs, new DescribeFunction(Cell.ADMIN, 5, "acme", "f"));
-        cell.check();
+        cell.receive(new DescribeFunction(Cell.ADMIN, 5, "acme", "f"));
         robots.settle();
         return cell.out.lastListed("functionPage");
     }
@@ -94,22 +82,15 @@ class ProvisionedConcurrencyTest {
     }
 
     private void provisionRate(final int size, final long periodMs) {
-        final PolicySettings p = cell.machine.state().policy;
         cell.policy(
-                new PolicySettings(
-                        p.placement(),
-                        p.keepAlive(),
-                        p.bestOf(),
-                        p.highLoadPermille(),
-                        p.unreservedFloor(),
-                        p.scaleUpSize(),
-                        p.scaleUpPeriodNs(),
-                        size,
-                        periodMs * MS,
-                        p.quantumMb(),
-                        p.standingQueueNs(),
-                        p.suspectFailures(),
-                        p.suspectNs()));
+                cell.machine
+                        .state()
+                        .policy
+                        .with(
+                                p -> {
+                                    p.provisionSize = size;
+                                    p.provisionPeriodNs = periodMs * MS;
+                                }));
     }
 
     // ---- started ahead
@@ -334,8 +315,7 @@ class ProvisionedConcurrencyTest {
     @Test
     void shouldForgetADeletedFunctionThatWaitsForRoom() {
         provision(3);
-        cell.machine.receive(cell.nowNs, new DeleteFunction(Cell.ADMIN, 9, "acme", "f"));
-        cell.check();
+        cell.receive(new DeleteFunction(Cell.ADMIN, 9, "acme", "f"));
         assertEquals(0, cell.machine.state().functions.size());
         assertEquals(0, cell.machine.state().cell.get(ClusterTable.PROVISION_WAITERS));
         robots.add("w1", 0, 1024);

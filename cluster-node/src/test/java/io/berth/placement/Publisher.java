@@ -29,9 +29,7 @@ public final class Publisher {
     }
 
     public RejectReason say(final IngressMessage message) {
-        cell.machine.receive(cell.nowNs, message);
-        cell.check();
-        return (RejectReason) cell.out.last("adminResult").args()[4];
+        return cell.ask(message);
     }
 
     public RejectReason put(final FunctionMaker function) {

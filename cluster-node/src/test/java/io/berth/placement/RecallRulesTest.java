@@ -87,13 +87,6 @@ class RecallRulesTest {
         assertTrue(token(placed) > token(after));
     }
 
-    private void live(final int ms) {
-        for (int i = 0; i < ms; i += 500) {
-            cell.pass(500);
-            worker.pulse();
-        }
-    }
-
     // ---- whose booking
 
     @Test
@@ -228,7 +221,7 @@ class RecallRulesTest {
         assertServed(second, two);
         assertEquals(List.of(token(three), token(one)), tokens("keepBooking"));
         worker.use(cell.out.last("placed"), 1, 0);
-        live(20_000);
+        cell.live(20_000, worker);
         assertFalse(cell.out.has("stopSandbox"), "they go on");
     }
 
@@ -237,9 +230,9 @@ class RecallRulesTest {
         final long function = limited(1);
         book(first, function);
         ask(second, function, BOTH);
-        live(4_500);
+        cell.live(4_500, worker);
         assertFalse(cell.out.has("stopSandbox"), "a run may have begun just before");
-        live(1_000);
+        cell.live(1_000, worker);
         assertTrue(cell.out.has("stopSandbox"));
     }
 
@@ -248,7 +241,7 @@ class RecallRulesTest {
         final long function = cell.function("f");
         book(first, function);
         ask(second, function, BOTH);
-        live(5_500);
+        cell.live(5_500, worker);
         assertTrue(cell.out.has("stopSandbox"));
         cell.worker("w2", 2, 8_192);
         cell.out.clear();
@@ -342,7 +335,7 @@ class RecallRulesTest {
         book(first, f);
         book(first, f);
         cell.function(settings.provisioned(2).settings());
-        live(1_000);
+        cell.live(1_000, worker);
         cell.out.clear();
         ask(second, g, BOTH);
         assertEquals(List.of(), tokens("recallBooking"));
@@ -390,8 +383,7 @@ class RecallRulesTest {
     void shouldEndBookingsOfADeletedFunction() {
         final long function = cell.function("f");
         final Said booking = book(first, function);
-        cell.machine.receive(cell.nowNs, new DeleteFunction(Cell.ADMIN, 3, "acme", "f"));
-        cell.check();
+        cell.receive(new DeleteFunction(Cell.ADMIN, 3, "acme", "f"));
         assertEquals(List.of(token(booking)), tokens("revokeToken"));
     }
 
@@ -483,8 +475,7 @@ class RecallRulesTest {
         final Said two = book(first, function);
         ask(second, function, BOTH);
         runs(one);
-        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
-        cell.check();
+        cell.reload();
         end(two);
         assertServed(second, two);
         assertEquals(List.of(token(one)), tokens("keepBooking"));

@@ -9,7 +9,6 @@ import io.berth.placement.message.OperatorPages;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.ListTenants;
-import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.RejectReason;
@@ -36,9 +35,7 @@ class ReservationRulesTest {
     }
 
     private RejectReason set(final PlacementCommands.FunctionSettings settings) {
-        cell.machine.receive(cell.nowNs, new CreateFunction(1, 9, settings));
-        cell.check();
-        return (RejectReason) cell.out.last("adminResult").args()[4];
+        return cell.ask(new CreateFunction(1, 9, settings));
     }
 
     private RejectReason tenantLimit(final int limit) {
@@ -48,33 +45,11 @@ class ReservationRulesTest {
 
     /** A policy under which reservations may eat everything but so much. */
     private void floor(final int unreserved) {
-        final PolicySettings p = PolicySettings.defaults(4);
-        cell.machine.receive(
-                cell.nowNs,
-                new SetPolicy(
-                        1,
-                        9,
-                        new PolicySettings(
-                                p.placement(),
-                                p.keepAlive(),
-                                p.bestOf(),
-                                p.highLoadPermille(),
-                                unreserved,
-                                p.scaleUpSize(),
-                                p.scaleUpPeriodNs(),
-                                p.provisionSize(),
-                                p.provisionPeriodNs(),
-                                p.quantumMb(),
-                                p.standingQueueNs(),
-                                p.suspectFailures(),
-                                p.suspectNs())));
-        assertEquals(RejectReason.NONE, cell.out.last("adminResult").args()[4]);
-        cell.check();
+        cell.policy(PolicySettings.defaults(4).with(p -> p.unreservedFloor = unreserved));
     }
 
     private void delete(final String name) {
-        cell.machine.receive(cell.nowNs, new DeleteFunction(1, 9, "acme", name));
-        cell.check();
+        cell.receive(new DeleteFunction(1, 9, "acme", name));
     }
 
     /** Invokes by as many request slots from this one on; starts are answered at once. */

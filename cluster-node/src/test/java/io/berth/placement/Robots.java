@@ -154,7 +154,6 @@ final class Robots {
 
     /** Puts a copy made from a snapshot in the place of the state machine. */
     void restart() {
-        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
-        cell.check();
+        cell.reload();
     }
 }

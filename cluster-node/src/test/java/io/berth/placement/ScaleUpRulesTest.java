@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.OperatorPages;
 import io.berth.placement.message.OperatorRequests.DescribeFunction;
-import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -22,28 +21,13 @@ class ScaleUpRulesTest {
     private int started;
 
     private void policy(final int size, final long periodMs) {
-        final PolicySettings p = PolicySettings.defaults(4);
-        cell.machine.receive(
-                cell.nowNs,
-                new SetPolicy(
-                        1,
-                        9,
-                        new PolicySettings(
-                                p.placement(),
-                                p.keepAlive(),
-                                p.bestOf(),
-                                p.highLoadPermille(),
-                                p.unreservedFloor(),
-                                size,
-                                periodMs * MS,
-                                p.provisionSize(),
-                                p.provisionPeriodNs(),
-                                p.quantumMb(),
-                                p.standingQueueNs(),
-                                p.suspectFailures(),
-                                p.suspectNs())));
-        assertEquals(RejectReason.NONE, cell.out.last("adminResult").args()[4]);
-        cell.check();
+        cell.policy(
+                PolicySettings.defaults(4)
+                        .with(
+                                p -> {
+                                    p.scaleUpSize = size;
+                                    p.scaleUpPeriodNs = periodMs * MS;
+                                }));
     }
 
     private void invoke(final long function, final int firstSlot, final int count) {
@@ -185,8 +169,7 @@ class ScaleUpRulesTest {
         invoke(function, 0, 4);
         assertEquals(2, startAll());
         pass(3_000);
-        cell.machine = Snapshots.load(Snapshots.save(cell.machine), cell.out.asOutput());
-        cell.check();
+        cell.reload();
         pass(1_999);
         assertEquals(0, startAll());
         cell.pass(1);

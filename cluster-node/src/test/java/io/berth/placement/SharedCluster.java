@@ -3,13 +3,11 @@ package io.berth.placement;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.berth.placement.RecordingOutput.Said;
-import io.berth.placement.message.OperatorRequests.SetPolicy;
 import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.TenantTable;
-import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -148,29 +146,15 @@ final class SharedCluster {
     }
 
     static void policy(final Cell cell, final int quantumMb, final long standingMs) {
-        final PolicySettings p = PolicySettings.defaults(2);
-        cell.machine.receive(
-                cell.nowNs,
-                new SetPolicy(
-                        Cell.ADMIN,
-                        9,
-                        new PolicySettings(
-                                p.placement(),
-                                p.keepAlive(),
-                                p.bestOf(),
-                                p.highLoadPermille(),
-                                0,
-                                1_000_000,
-                                p.scaleUpPeriodNs(),
-                                p.provisionSize(),
-                                p.provisionPeriodNs(),
-                                quantumMb,
-                                standingMs * MS,
-                                p.suspectFailures(),
-                                p.suspectNs())));
-        if (cell.out.last("adminResult").args()[4] != RejectReason.NONE) {
-            throw new AssertionError(cell.out.last("adminResult").toString());
-        }
+        final PolicySettings defaults = PolicySettings.defaults(2);
+        cell.policy(
+                defaults.with(
+                        p -> {
+                            p.unreservedFloor = 0;
+                            p.scaleUpSize = 1_000_000;
+                            p.quantumMb = quantumMb;
+                            p.standingQueueNs = standingMs * MS;
+                        }));
     }
 
     Load load(

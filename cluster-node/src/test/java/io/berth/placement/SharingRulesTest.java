@@ -54,9 +54,7 @@ class SharingRulesTest {
     }
 
     private static Object set(final Cell cell, final String name, final int slots) {
-        cell.machine.receive(cell.nowNs, new SetPerSandbox(Cell.ADMIN, 1, "acme", name, slots));
-        cell.check();
-        return cell.out.last("adminResult").args()[4];
+        return cell.ask(new SetPerSandbox(Cell.ADMIN, 1, "acme", name, slots));
     }
 
     private void share(final int slots) {
@@ -103,8 +101,7 @@ class SharingRulesTest {
                 place.slot,
                 kind,
                 kind == WorkerEventKind.REFUSED ? RefuseReason.UNKNOWN_SANDBOX : RefuseReason.NONE);
-        cell.machine.receive(cell.nowNs, events);
-        cell.check();
+        cell.receive(events);
     }
 
     private void live(final int ms) {

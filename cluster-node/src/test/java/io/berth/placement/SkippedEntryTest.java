@@ -1,6 +1,5 @@
 package io.berth.placement;
 
-import static io.berth.placement.Messages.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -26,39 +25,15 @@ class SkippedEntryTest {
     private final long function = cell.function("f");
 
     private void invoke(final long sequence, final int flags) {
-        cell.machine.receive(
-                cell.nowNs,
-                message(
-                        Invoke.class,
-                        client.session,
-                        client.id,
-                        0,
-                        sequence,
-                        function,
-                        5_000 * MS,
-                        100,
-                        flags,
-                        1,
-                        255));
-        cell.check();
+        final Invoke invoke = client.request(0, sequence, function, flags, 5_000);
+        invoke.priority = 1;
+        cell.receive(invoke);
     }
 
     private void skip(final long sequence, final int flags) {
-        cell.machine.invokeSkipped(
-                cell.nowNs,
-                POSITION,
-                message(
-                        Invoke.class,
-                        client.session,
-                        client.id,
-                        0,
-                        sequence,
-                        function,
-                        0,
-                        100,
-                        flags,
-                        0,
-                        0));
+        final Invoke invoke = client.request(0, sequence, function, flags, 0);
+        invoke.zone = 0;
+        cell.machine.invokeSkipped(cell.nowNs, POSITION, invoke);
         cell.check();
     }
 

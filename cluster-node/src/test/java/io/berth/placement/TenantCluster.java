@@ -1,11 +1,9 @@
 package io.berth.placement;
 
-import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.OperatorRequests.SetTenant;
 import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.FunctionTable;
-import io.berth.schemas.protocol.SandboxKind;
 
 /** A cluster whose tenants call as a front end does: without {@code mayWait}. */
 final class TenantCluster {
@@ -34,20 +32,14 @@ final class TenantCluster {
             final String labels) {
         final long id =
                 cell.function(
-                        new FunctionSettings(
-                                tenant,
-                                name,
-                                SandboxKind.SYNTHETIC,
-                                "",
-                                HOUR_MS * Cell.MS,
-                                HOUR_MS * Cell.MS,
-                                Cell.MS,
-                                memoryMb,
-                                FunctionSettings.NONE_RESERVED,
-                                100,
-                                provisioned,
-                                0,
-                                labels));
+                        FunctionMaker.of(tenant, name)
+                                .timeoutMs(HOUR_MS)
+                                .keepAliveMs(HOUR_MS)
+                                .startUpMs(1)
+                                .memoryMb(memoryMb)
+                                .provisioned(provisioned)
+                                .labels(labels)
+                                .settings());
         robots.settle();
         return id;
     }
@@ -58,9 +50,7 @@ final class TenantCluster {
     }
 
     void quota(final String tenant, final int memoryMb) {
-        cell.machine.receive(
-                cell.nowNs, new SetTenant(Cell.ADMIN, 8, tenant, 1_000, 1, 1_000, memoryMb, -1));
-        cell.check();
+        cell.receive(new SetTenant(Cell.ADMIN, 8, tenant, 1_000, 1, 1_000, memoryMb, -1));
     }
 
     /** Makes calls that run until the test ends them. */

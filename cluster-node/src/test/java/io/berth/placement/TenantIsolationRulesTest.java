@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.OperatorRequests.Handover;
 import io.berth.placement.message.OperatorRequests.SetIsolation;
@@ -50,17 +49,7 @@ class TenantIsolationRulesTest {
 
     private long function(final SandboxKind kind, final String code) {
         return cell.function(
-                new FunctionSettings(
-                        "acme",
-                        "f",
-                        kind,
-                        code,
-                        3_000 * Cell.MS,
-                        60_000 * Cell.MS,
-                        0,
-                        128,
-                        FunctionSettings.NONE_RESERVED,
-                        100));
+                FunctionMaker.named("f").kind(kind).code(code).startUpMs(0).settings());
     }
 
     private void invoke(final long function, final int flags) {

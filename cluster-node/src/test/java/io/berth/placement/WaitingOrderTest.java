@@ -62,8 +62,7 @@ class WaitingOrderTest {
         client.invoke(2, 1, second, MAY_WAIT);
         cell.tenantLimit("acme", 1);
         cell.out.clear();
-        cell.machine.receive(cell.nowNs, new DeleteFunction(Cell.ADMIN, 9, "acme", "second"));
-        cell.check();
+        cell.receive(new DeleteFunction(Cell.ADMIN, 9, "acme", "second"));
         cell.pass(100);
         assertTrue(cell.out.has("rejected"));
         assertEquals(RejectReason.UNKNOWN_FUNCTION, cell.out.last("rejected").args()[4]);

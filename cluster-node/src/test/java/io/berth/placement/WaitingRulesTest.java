@@ -1,6 +1,5 @@
 package io.berth.placement;
 
-import static io.berth.placement.Messages.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** Who of a tenant is served next, and what waiting ones are told. */
 class WaitingRulesTest {
-    private static final long MS = Cell.MS;
 
     private final Cell cell = Cell.started();
     private final Cell.Worker worker = cell.worker("w");
@@ -29,21 +27,9 @@ class WaitingRulesTest {
 
     private void invoke(
             final int slot, final long function, final int priority, final long deadlineMs) {
-        cell.machine.receive(
-                cell.nowNs,
-                message(
-                        Invoke.class,
-                        client.session,
-                        client.id,
-                        slot,
-                        1,
-                        function,
-                        deadlineMs * MS,
-                        100,
-                        Cell.MAY_WAIT,
-                        priority,
-                        255));
-        cell.check();
+        final Invoke invoke = client.request(slot, 1, function, Cell.MAY_WAIT, deadlineMs);
+        invoke.priority = priority;
+        cell.receive(invoke);
         assertNull(cell.machine.unservedHead());
     }
 

@@ -1,6 +1,5 @@
 package io.berth.placement;
 
-import static io.berth.placement.Messages.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,26 +36,17 @@ class WorkerChoiceTest {
 
     private static PolicySettings placing(
             final PlacementPolicy placement, final int bestOf, final int highLoadPermille) {
-        return new PolicySettings(
-                placement,
-                KeepAlivePolicy.FIXED,
-                bestOf,
-                highLoadPermille,
-                HYBRID.unreservedFloor(),
-                HYBRID.scaleUpSize(),
-                HYBRID.scaleUpPeriodNs(),
-                HYBRID.provisionSize(),
-                HYBRID.provisionPeriodNs(),
-                HYBRID.quantumMb(),
-                HYBRID.standingQueueNs(),
-                HYBRID.suspectFailures(),
-                HYBRID.suspectNs());
+        return HYBRID.with(
+                p -> {
+                    p.placement = placement;
+                    p.keepAlive = KeepAlivePolicy.FIXED;
+                    p.bestOf = bestOf;
+                    p.highLoadPermille = highLoadPermille;
+                });
     }
 
     private static RejectReason set(final Cell cell, final PolicySettings policy) {
-        cell.machine.receive(cell.nowNs, new SetPolicy(Cell.ADMIN, 1, policy));
-        cell.check();
-        return (RejectReason) cell.out.last("adminResult").args()[4];
+        return cell.ask(new SetPolicy(Cell.ADMIN, 1, policy));
     }
 
     private static Cell.Worker worker(
@@ -363,19 +353,8 @@ class WorkerChoiceTest {
             final Cell.Client client,
             final long function,
             final int slot) {
-        machine.receive(
-                cell.nowNs,
-                message(
-                        Invoke.class,
-                        client.session,
-                        client.id,
-                        slot,
-                        1,
-                        function,
-                        5_000 * Cell.MS,
-                        1,
-                        Cell.MAY_WAIT,
-                        0,
-                        255));
+        final Invoke invoke = client.request(slot, 1, function, Cell.MAY_WAIT, 5_000);
+        invoke.payloadLength = 1;
+        machine.receive(cell.nowNs, invoke);
     }
 }

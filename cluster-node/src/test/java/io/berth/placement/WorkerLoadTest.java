@@ -61,9 +61,7 @@ class WorkerLoadTest {
     void shouldSweepADeadWorkerWithManySandboxesInSteps() {
         final Cell.Worker worker = worker(RUNS, RUNS * 128);
         fill(worker);
-        cell.machine.receive(
-                cell.nowNs, new WorkerGoodbye(worker.session, worker.id, worker.epoch));
-        cell.check();
+        cell.receive(new WorkerGoodbye(worker.session, worker.id, worker.epoch));
         int left = RUNS;
         int entries = 0;
         while (left > 0) {
@@ -94,11 +92,9 @@ class WorkerLoadTest {
                 LongStream.range(1_000, 1_000 + count)
                         .mapToObj(id -> new WorkerReportSlot(id, 0, 0, 0, SandboxState.IDLE))
                         .toList();
-        cell.machine.receive(
-                cell.nowNs,
+        cell.receive(
                 new WorkerReport(
                         worker.session, worker.id, worker.epoch, reportId, 0, 0, 0, true, slots));
-        cell.check();
     }
 
     @Test

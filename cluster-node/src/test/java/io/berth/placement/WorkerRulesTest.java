@@ -12,7 +12,6 @@ import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.RejectReason;
-import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.WorkerEventKind;
 import org.junit.jupiter.api.Test;
 
@@ -32,21 +31,13 @@ class WorkerRulesTest {
         return cell.machine.state().cell.get(ClusterTable.IN_FLIGHT);
     }
 
-    /** Time goes by while the worker is heard. */
-    private void live(final int ms) {
-        for (int i = 0; i < ms; i += 500) {
-            cell.pass(500);
-            worker.pulse();
-        }
-    }
-
     @Test
     void shouldRevokeAnExpiredPlacementAndCountItUntilTheWorkerAnswers() {
         final Said placed = place();
-        live(2_000);
+        cell.live(2_000, worker);
         final Said revoke = cell.out.only("revokeToken");
         assertEquals(placed.longArg(5), revoke.longArg(6));
-        live(2_000);
+        cell.live(2_000, worker);
         assertEquals(1, inFlight());
         worker.event(WorkerEventKind.REVOKED, placed.longArg(6), placed.longArg(5));
         final Said again = cell.out.last("placed");
@@ -57,7 +48,7 @@ class WorkerRulesTest {
     @Test
     void shouldStopTheSandboxOfARunThatDoesNotEnd() {
         place();
-        live(7_000);
+        cell.live(7_000, worker);
         assertTrue(cell.out.has("stopSandbox"));
         assertEquals(1, inFlight(), "still the worker's word");
     }
@@ -182,7 +173,7 @@ class WorkerRulesTest {
     void shouldStopAnIdleSandboxAfterItsKeepAliveAndFreeItsMemoryOnStopped() {
         final Said placed = place();
         worker.event(WorkerEventKind.COMPLETED, placed.longArg(6), placed.longArg(5));
-        live(60_500);
+        cell.live(60_500, worker);
         assertEquals(placed.longArg(6), cell.out.only("stopSandbox").longArg(4));
         assertEquals(128, cell.machine.state().workers.get(0, WorkerTable.USED_MB));
         worker.event(WorkerEventKind.STOPPED, placed.longArg(6), 0);
@@ -323,9 +314,7 @@ class WorkerRulesTest {
     @Test
     void shouldTellLostAtAGoodbyeAndFreeEverything() {
         place();
-        cell.machine.receive(
-                cell.nowNs, new WorkerGoodbye(worker.session, worker.id, worker.epoch));
-        cell.check();
+        cell.receive(new WorkerGoodbye(worker.session, worker.id, worker.epoch));
         assertEquals(InvocationState.LOST, cell.out.last("ended").args()[6]);
         assertEquals(0, inFlight());
         assertEquals(0, cell.machine.state().workers.size());
@@ -335,17 +324,11 @@ class WorkerRulesTest {
     void shouldMakeRoomByStoppingTheLeastRecentlyUsedIdleSandbox() {
         final long big =
                 cell.function(
-                        new PlacementCommands.FunctionSettings(
-                                "acme",
-                                "big",
-                                SandboxKind.SYNTHETIC,
-                                "",
-                                3_000 * Cell.MS,
-                                60_000 * Cell.MS,
-                                0,
-                                1_000,
-                                PlacementCommands.FunctionSettings.NONE_RESERVED,
-                                10));
+                        FunctionMaker.named("big")
+                                .startUpMs(0)
+                                .memoryMb(1_000)
+                                .maxQueued(10)
+                                .settings());
         final Said placed = place();
         worker.event(WorkerEventKind.COMPLETED, placed.longArg(6), placed.longArg(5));
         client.invoke(1, 1, big, Cell.MAY_WAIT);
@@ -358,17 +341,11 @@ class WorkerRulesTest {
     void shouldNotStartWhenABusySandboxIsExpectedFreeSooner() {
         final long slowStart =
                 cell.function(
-                        new PlacementCommands.FunctionSettings(
-                                "acme",
-                                "slow",
-                                SandboxKind.SYNTHETIC,
-                                "",
-                                3_000 * Cell.MS,
-                                60_000 * Cell.MS,
-                                60_000 * Cell.MS,
-                                100,
-                                PlacementCommands.FunctionSettings.NONE_RESERVED,
-                                10));
+                        FunctionMaker.named("slow")
+                                .startUpMs(60_000)
+                                .memoryMb(100)
+                                .maxQueued(10)
+                                .settings());
         client.invoke(0, 1, slowStart, Cell.MAY_WAIT);
         final long sandbox = worker.startLast();
         worker.event(WorkerEventKind.COMPLETED, sandbox, cell.out.last("placed").longArg(5));

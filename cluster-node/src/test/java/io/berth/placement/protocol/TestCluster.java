@@ -136,26 +136,14 @@ final class TestCluster {
     // ---- what an operator does
 
     void setPolicy(final PlacementPolicy placement, final KeepAlivePolicy keepAlive) {
-        final PolicySettings d = PolicySettings.defaults(2);
-        machine.receive(
-                nowNs,
-                new SetPolicy(
-                        OPERATOR_SESSION,
-                        OPERATOR_ASKS,
-                        new PolicySettings(
-                                placement,
-                                keepAlive,
-                                d.bestOf(),
-                                d.highLoadPermille(),
-                                d.unreservedFloor(),
-                                d.scaleUpSize(),
-                                d.scaleUpPeriodNs(),
-                                d.provisionSize(),
-                                d.provisionPeriodNs(),
-                                d.quantumMb(),
-                                d.standingQueueNs(),
-                                d.suspectFailures(),
-                                d.suspectNs())));
+        final PolicySettings policy =
+                PolicySettings.defaults(2)
+                        .with(
+                                p -> {
+                                    p.placement = placement;
+                                    p.keepAlive = keepAlive;
+                                });
+        machine.receive(nowNs, new SetPolicy(OPERATOR_SESSION, OPERATOR_ASKS, policy));
         hear();
     }
 
