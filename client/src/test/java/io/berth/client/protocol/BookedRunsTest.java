@@ -48,7 +48,7 @@ class BookedRunsTest {
         assertEquals(List.of(), out.ends);
         world.booked(2, 1, 101);
         world.result(2, 1, 101, RunEnd.COMPLETED, "done");
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
         assertEquals(1, world.onlyEnd().attempts(), "the booking was at fault, not the call");
     }
 
@@ -63,7 +63,7 @@ class BookedRunsTest {
         world.booked(1, 1, 101);
         assertEquals(List.of("run 1/1 token=101" + TO + "a"), out.take());
         world.result(1, 1, 101, RunEnd.COMPLETED, "done");
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
     }
 
     @Test
@@ -75,7 +75,7 @@ class BookedRunsTest {
         world.bookingRefused(1, 1, 100, 0);
         world.ended(1, 1, 0, InvocationState.CANCELLED);
 
-        assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
         assertEquals(List.of(), out.take());
     }
 
@@ -95,7 +95,7 @@ class BookedRunsTest {
         world.now += 150 * MS;
         world.bookingRefused(1, 2, 100, 1);
         assertEquals(List.of(), out.take(), "the other booking is idle, but it is too late");
-        assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
     }
 
     @Test
@@ -121,7 +121,7 @@ class BookedRunsTest {
         world.bookingOver(1, 1, 100, 2, InvocationState.COMPLETED);
         assertEquals(List.of("run 1/2 token=100" + TO + "b"), out.take());
         world.refused(1, 2, 100, RefuseReason.STALE);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.RESULT_LOST);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.RESULT_LOST);
     }
 
     @Test
@@ -176,7 +176,7 @@ class BookedRunsTest {
         world.invoke("b");
         world.bookingOver(1, 1, 100, 2, InvocationState.TIMED_OUT);
         world.refused(1, 2, 100, RefuseReason.STALE);
-        assertEnd(ClientEnd.RAN, EndReason.TIMED_OUT);
+        world.assertEnd(ClientEnd.RAN, EndReason.TIMED_OUT);
     }
 
     @Test
@@ -184,7 +184,7 @@ class BookedRunsTest {
         world.book();
         world.invoke("b", false, 10_000);
         world.bookingOver(1, 1, 100, -1, InvocationState.LOST);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.WORKER_LOST);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.WORKER_LOST);
         out.ends.clear();
 
         world.invoke("c", true, 10_000);
@@ -204,7 +204,7 @@ class BookedRunsTest {
         world.invoke("b", false, 100);
         out.take();
         world.pass(100);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.DEADLINE);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.DEADLINE);
         assertEquals(List.of("cancel 1/1"), out.take());
         world.invoke("c");
         assertEquals(List.of("invoke 2/1 flags=9"), world.said());
@@ -223,7 +223,7 @@ class BookedRunsTest {
         assertEquals(List.of("cancel 1/1"), out.take());
         assertEquals(List.of(), out.ends);
         world.result(1, 2, 100, RunEnd.CANCELLED, "");
-        assertEnd(ClientEnd.RAN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.RAN, EndReason.CANCELLED);
         world.invoke("c");
         assertEquals(
                 List.of("invoke 2/1 flags=9"), world.said(), "the cancel ends the booking, too");
@@ -235,7 +235,7 @@ class BookedRunsTest {
         final long call = world.invoke("b");
         world.protocol.cancel(world.now, call);
         world.bookingRefused(1, 2, 100, 1);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
     }
 
     @Test
@@ -255,7 +255,7 @@ class BookedRunsTest {
         world.peers.onHoldCalls(world.now, world.term, 60_000 * MS, RejectReason.DISK_LOW, 1);
         world.invoke("b");
         world.result(1, 2, 100, RunEnd.COMPLETED, "done");
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
     }
 
     @Test
@@ -269,7 +269,7 @@ class BookedRunsTest {
                 };
         out.take();
         world.unknownClient();
-        assertEnd(ClientEnd.UNKNOWN, EndReason.UNKNOWN_CLIENT);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.UNKNOWN_CLIENT);
         world.pass(10);
         assertTrue(out.take().stream().noneMatch(line -> line.startsWith("run")));
         world.clientId++;
@@ -296,10 +296,5 @@ class BookedRunsTest {
             world.result(1, run, 100, RunEnd.COMPLETED, "done");
         }
         assertTrue(out.take().stream().allMatch(line -> line.startsWith("run")));
-    }
-
-    private void assertEnd(final ClientEnd end, final EndReason reason) {
-        assertEquals(end, world.onlyEnd().end());
-        assertEquals(reason, world.onlyEnd().reason());
     }
 }

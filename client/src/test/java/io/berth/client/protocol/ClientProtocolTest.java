@@ -27,7 +27,7 @@ class ClientProtocolTest {
         world.placed(0, 1, 100);
         world.result(0, 1, 100, RunEnd.COMPLETED, "done");
         assertEquals(List.of(INVOKE_A, RUN_A, "ack token=100"), out.take());
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
         assertEquals("done", world.onlyEnd().result());
     }
 
@@ -80,34 +80,34 @@ class ClientProtocolTest {
 
     @Test
     void shouldGetALostResultByRepeatingTheRun() {
-        placed("a");
+        world.invokePlaced("a");
         world.pass(400);
         assertEquals(List.of(RUN_A), out.take());
         world.result(0, 1, 100, RunEnd.COMPLETED, "done");
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
     }
 
     @Test
     void shouldNotRunAgainWhatRunsWhenARepeatedInvokeFails() {
-        placed("a");
+        world.invokePlaced("a");
         world.rejected(0, 1, 100 * MS, RejectReason.INTERNAL);
         world.pass(200);
         assertTrue(out.ends.isEmpty(), out.ends.toString());
         assertTrue(out.take().stream().noneMatch(line -> line.startsWith("invoke")));
         world.result(0, 1, 100, RunEnd.COMPLETED, "done");
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
     }
 
     @Test
     void shouldNotTellNotRunWhenTheBalancerNoLongerKnowsTheNumberOfWhatRuns() {
-        placed("a");
+        world.invokePlaced("a");
         world.rejected(0, 1, 0, RejectReason.STALE_SEQUENCE);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.of(RejectReason.STALE_SEQUENCE));
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.of(RejectReason.STALE_SEQUENCE));
     }
 
     @Test
     void shouldGiveUpAcknowledgingToAWorkerOutOfReach() {
-        placed("a");
+        world.invokePlaced("a");
         out.refusing = true;
         world.result(0, 1, 100, RunEnd.COMPLETED, "done");
         world.pass(29_000);
@@ -132,7 +132,7 @@ class ClientProtocolTest {
     @Test
     void shouldReportNoWorkWhileTheWorkerCannotBeReached() {
         out.refusingRuns = true;
-        placed("a");
+        world.invokePlaced("a");
         world.pass(1);
         assertEquals(0, world.protocol.poll(world.now));
         assertEquals(Long.MIN_VALUE, world.protocol.nextWakeNs());
@@ -142,7 +142,7 @@ class ClientProtocolTest {
 
     @Test
     void shouldProbeARunThatHasBegunOnlyNowAndThen() {
-        placed("a");
+        world.invokePlaced("a");
         world.running(0, 1, 100);
         world.pass(1_000);
         assertEquals(List.of(), out.take());
@@ -152,7 +152,7 @@ class ClientProtocolTest {
 
     @Test
     void shouldReuseASlotLateAndSayThatThePreviousHasEnded() {
-        placed("a");
+        world.invokePlaced("a");
         world.result(0, 1, 100, RunEnd.COMPLETED, "x");
         out.take();
         world.invoke("b");
@@ -167,7 +167,7 @@ class ClientProtocolTest {
     void shouldNotSayThatThePreviousHasEndedWhereTheLogMayHaveItOpen() {
         world.invoke("a", false, 100);
         world.pass(10_000);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
         out.take();
         world.invoke("b");
         world.invoke("c");
@@ -184,14 +184,14 @@ class ClientProtocolTest {
         out.refusing = true;
         world.invoke("a", false, 3_000);
         world.pass(3_000);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.UNAVAILABLE);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.UNAVAILABLE);
     }
 
     @Test
     void shouldTellACallThatNobodyAnsweredByItsDeadlineUnavailable() {
         world.invoke("a", false, 3_000);
         world.pass(3_000);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.UNAVAILABLE);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.UNAVAILABLE);
     }
 
     @Test
@@ -201,7 +201,7 @@ class ClientProtocolTest {
         world.pass(2_900);
         world.waiting(0, 1);
         world.pass(200);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
 
         world.invoke("b", false, 3_000);
         world.waiting(1, 1);
@@ -211,7 +211,7 @@ class ClientProtocolTest {
 
     @Test
     void shouldTakeANewerPlacementForAnOlderOne() {
-        placed("a");
+        world.invokePlaced("a");
         world.placed(0, 1, 101);
         assertEquals(List.of("run 0/1 token=101 to=10.0.0.1:9000 payload=a"), out.take());
         world.placed(0, 1, 100);
@@ -224,7 +224,7 @@ class ClientProtocolTest {
 
     @Test
     void shouldDropARefusedPlacementAndWaitForANewerOne() {
-        placed("a");
+        world.invokePlaced("a");
         world.refused(0, 1, 100, RefuseReason.LEASE_OVER);
         world.pass(1_000);
         final List<String> sent = out.take();
@@ -238,15 +238,15 @@ class ClientProtocolTest {
 
     @Test
     void shouldNotTakeARefusalForAProofThatNothingRan() {
-        placed("a", 1_000);
+        world.invokePlaced("a", 1_000);
         world.refused(0, 1, 100, RefuseReason.STALE);
         world.pass(1_200);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.DEADLINE);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.DEADLINE);
     }
 
     @Test
     void shouldSendADamagedPayloadAgain() {
-        placed("a");
+        world.invokePlaced("a");
         world.refused(0, 1, 100, RefuseReason.MALFORMED);
         world.pass(400);
         assertEquals(List.of(RUN_A), out.take());
@@ -257,7 +257,7 @@ class ClientProtocolTest {
         final long call = world.invoke("a");
         out.take();
         world.protocol.cancel(world.now, call);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
         world.placed(0, 1, 100);
         assertEquals(List.of("cancel 0/1", "release 0/1 token=100"), out.take());
         world.ended(0, 1, 0, InvocationState.CANCELLED);
@@ -272,7 +272,7 @@ class ClientProtocolTest {
         out.take();
         world.pass(20_000);
         assertEquals(List.of("cancel 0/1", "cancel 0/1", "cancel 0/1"), out.take());
-        assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
     }
 
     @Test
@@ -284,7 +284,7 @@ class ClientProtocolTest {
         assertEquals(List.of("cancel 0/1"), out.take());
         assertTrue(out.ends.isEmpty());
         world.ended(0, 1, 100, InvocationState.CANCELLED);
-        assertEnd(ClientEnd.RAN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.RAN, EndReason.CANCELLED);
     }
 
     @Test
@@ -293,7 +293,7 @@ class ClientProtocolTest {
         world.placed(0, 1, 100);
         world.protocol.cancel(world.now, call);
         world.ended(0, 1, 0, InvocationState.CANCELLED);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
     }
 
     @Test
@@ -302,7 +302,7 @@ class ClientProtocolTest {
         world.placed(0, 1, 100);
         world.protocol.cancel(world.now, call);
         world.result(0, 1, 100, RunEnd.COMPLETED, "done");
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
     }
 
     @Test
@@ -310,7 +310,7 @@ class ClientProtocolTest {
         out.refusing = true;
         final long call = world.invoke("a");
         world.protocol.cancel(world.now, call);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.CANCELLED);
         assertEquals(0, world.onlyEnd().sequence());
         out.refusing = false;
         world.invoke("b");
@@ -337,7 +337,7 @@ class ClientProtocolTest {
     void shouldNotRetryBeyondTheDeadline() {
         world.invoke("a", false, 300);
         world.rejected(0, 1, 500 * MS, RejectReason.QUEUE_FULL);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.QUEUE_FULL);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.QUEUE_FULL);
         assertEquals(500 * MS, world.onlyEnd().retryAfterNs());
     }
 
@@ -363,7 +363,7 @@ class ClientProtocolTest {
     void shouldNotRetryWhereNoRetryHelps() {
         world.invoke("a");
         world.rejected(0, 1, 0, RejectReason.FUNCTION_DISABLED);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.FUNCTION_DISABLED);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.FUNCTION_DISABLED);
     }
 
     @Test
@@ -375,7 +375,7 @@ class ClientProtocolTest {
         out.take();
         world.ended(0, 1, 100, InvocationState.LOST);
         world.ended(1, 1, 101, InvocationState.LOST);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.WORKER_LOST);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.WORKER_LOST);
         world.pass(150);
         assertEquals(1, out.take().stream().filter(line -> line.startsWith("invoke")).count());
     }
@@ -391,7 +391,7 @@ class ClientProtocolTest {
         world.pass(150);
         world.placed(1, 1, 101);
         world.ended(1, 1, 101, InvocationState.LOST);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.WORKER_LOST);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.WORKER_LOST);
         assertEquals(
                 List.of(
                         "UNKNOWN(WORKER_LOST): retried once because its worker was lost; the next worker"
@@ -414,34 +414,34 @@ class ClientProtocolTest {
 
     @Test
     void shouldSeekTheResultOfARunThatTheLogHasCompleted() {
-        placed("a", 1_000);
+        world.invokePlaced("a", 1_000);
         world.ended(0, 1, 100, InvocationState.COMPLETED);
         assertEquals(List.of(RUN_A), out.take());
         world.pass(1_200);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.RESULT_LOST);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.RESULT_LOST);
     }
 
     @Test
     void shouldGiveUpAResultThatItsWorkerNoLongerHas() {
-        placed("a");
+        world.invokePlaced("a");
         world.ended(0, 1, 100, InvocationState.COMPLETED);
         world.refused(0, 1, 100, RefuseReason.STALE);
-        assertEnd(ClientEnd.UNKNOWN, EndReason.RESULT_LOST);
+        world.assertEnd(ClientEnd.UNKNOWN, EndReason.RESULT_LOST);
     }
 
     @Test
     void shouldTellALoggedFunctionErrorThoughItsTextIsGone() {
-        placed("a");
+        world.invokePlaced("a");
         world.ended(0, 1, 100, InvocationState.FAILED);
         world.refused(0, 1, 100, RefuseReason.STALE);
-        assertEnd(ClientEnd.RAN, EndReason.FUNCTION_ERROR);
+        world.assertEnd(ClientEnd.RAN, EndReason.FUNCTION_ERROR);
     }
 
     @Test
     void shouldTellARejectionAfterThePayloadAsNotRun() {
-        placed("a");
+        world.invokePlaced("a");
         world.rejected(0, 1, 0, RejectReason.DEADLINE);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.DEADLINE);
     }
 
     @Test
@@ -474,25 +474,5 @@ class ClientProtocolTest {
         runs.result(0, 1, 100, RunEnd.COMPLETED, "late");
         assertEquals(List.of("ack token=100"), runs.out.take());
         assertEquals(1, runs.out.ends.size());
-    }
-
-    private void placed(final String payload) {
-        placed(payload, 10_000);
-    }
-
-    private void placed(final String payload, final long deadlineMs) {
-        world.invoke(payload, false, deadlineMs);
-        world.placed(0, 1, 100);
-        out.take();
-    }
-
-    private void invokeNamed(final int handle) {
-        world.request.reset().functionHandle(handle).payloadLength(1);
-        world.protocol.invoke(world.now, world.request, "a");
-    }
-
-    private void assertEnd(final ClientEnd end, final EndReason reason) {
-        assertEquals(end, world.onlyEnd().end());
-        assertEquals(reason, world.onlyEnd().reason());
     }
 }

@@ -114,7 +114,7 @@ class ClientSessionTest {
 
     @Test
     void shouldResyncWithJitterAfterAChangeOfLeader() {
-        placed("a");
+        world.invokePlaced("a");
         world.running(0, 1, 100);
         world.protocol.onNewLeader(world.now, 2);
         world.protocol.onNewLeader(world.now, 2);
@@ -195,27 +195,16 @@ class ClientSessionTest {
 
     @Test
     void shouldResumeTheSameClientIdOnANewSession() {
-        placed("a");
+        world.invokePlaced("a");
         world.protocol.onSessionLost(world.now);
         world.pass(500);
         assertTrue(out.take().stream().allMatch(RUN_A::equals), "payloads go on without a session");
         world.connect();
         assertEquals(List.of("hello client=77 secret=11,12 token=100 epoch=1 slots=2"), out.take());
-        world.peers.onClientWelcome(
-                world.now,
-                1,
-                world.egress++,
-                out.nonces.get(0),
-                out.nonces.get(1),
-                77,
-                11,
-                12,
-                MS,
-                1,
-                2);
+        welcomeAs(77, 11, 12);
         assertTrue(out.take().contains("resync 0/1"));
         world.result(0, 1, 100, RunEnd.COMPLETED, "done");
-        assertEnd(ClientEnd.RAN, EndReason.NONE);
+        world.assertEnd(ClientEnd.RAN, EndReason.NONE);
     }
 
     @Test
@@ -290,18 +279,7 @@ class ClientSessionTest {
         assertEquals(List.of("hello client=0 secret=0,0 token=100 epoch=1 slots=2"), out.take());
         assertNotEquals(nonces, out.nonces);
         world.clientId = 78;
-        world.peers.onClientWelcome(
-                world.now,
-                1,
-                world.egress++,
-                out.nonces.get(0),
-                out.nonces.get(1),
-                78,
-                1,
-                2,
-                MS,
-                1,
-                2);
+        welcomeAs(78, 1, 2);
         assertTrue(
                 out.take().get(0).startsWith("invoke client=78 0/1 "),
                 "what waited goes on under the new id");
@@ -316,18 +294,7 @@ class ClientSessionTest {
         world.protocol.poll(world.now);
         world.clientId = 78;
         out.take();
-        world.peers.onClientWelcome(
-                world.now,
-                1,
-                world.egress++,
-                out.nonces.get(0),
-                out.nonces.get(1),
-                78,
-                1,
-                2,
-                MS,
-                1,
-                2);
+        welcomeAs(78, 1, 2);
         assertTrue(out.take().get(0).startsWith("invoke client=78 0/1 "));
     }
 
@@ -336,7 +303,7 @@ class ClientSessionTest {
         for (int i = 0; i < 11; i++) {
             world.invoke("a");
         }
-        assertEnd(ClientEnd.NOT_RUN, EndReason.CLIENT_QUEUE_FULL);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.CLIENT_QUEUE_FULL);
         world.rejected(0, 1, 0, RejectReason.NO_CAPACITY);
         assertTrue(out.take().stream().anyMatch(line -> line.contains(" 0/2 ")));
     }
@@ -354,8 +321,8 @@ class ClientSessionTest {
     @Test
     void shouldResolveANameOnceAndUseItsId() {
         final int handle = world.protocol.function("t", "f");
-        invokeNamed(handle);
-        invokeNamed(handle);
+        world.invokeNamed(handle);
+        world.invokeNamed(handle);
         assertEquals(List.of("resolve 1 t/f"), out.take());
         world.peers.onFunctionResolved(
                 world.now, 1, world.egress++, 1, 44, MS, 65_536, RejectReason.NONE);
@@ -367,7 +334,7 @@ class ClientSessionTest {
     @Test
     void shouldAskForANameAgainWhenItsFunctionWasMadeAnew() {
         final int handle = world.protocol.function("t", "f");
-        invokeNamed(handle);
+        world.invokeNamed(handle);
         world.peers.onFunctionResolved(
                 world.now, 1, world.egress++, 1, 44, MS, 65_536, RejectReason.NONE);
         out.take();
@@ -379,15 +346,15 @@ class ClientSessionTest {
                 world.now, 1, world.egress++, correlationId, 45, MS, 65_536, RejectReason.NONE);
         assertTrue(out.take().get(0).contains("function=45"));
         world.rejected(1, 1, 0, RejectReason.UNKNOWN_FUNCTION);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.UNKNOWN_FUNCTION);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.UNKNOWN_FUNCTION);
     }
 
     @Test
     void shouldEndCallsOfANameThatIsUnknown() {
-        invokeNamed(world.protocol.function("t", "f"));
+        world.invokeNamed(world.protocol.function("t", "f"));
         world.peers.onFunctionResolved(
                 world.now, 1, world.egress++, 1, 0, 0, 0, RejectReason.UNKNOWN_FUNCTION);
-        assertEnd(ClientEnd.NOT_RUN, EndReason.UNKNOWN_FUNCTION);
+        world.assertEnd(ClientEnd.NOT_RUN, EndReason.UNKNOWN_FUNCTION);
     }
 
     @Test
@@ -473,23 +440,10 @@ class ClientSessionTest {
         assertTrue(out.take().get(0).contains(" 1/2 "));
     }
 
-    private void placed(final String payload) {
-        placed(payload, 10_000);
-    }
-
-    private void placed(final String payload, final long deadlineMs) {
-        world.invoke(payload, false, deadlineMs);
-        world.placed(0, 1, 100);
-        out.take();
-    }
-
-    private void invokeNamed(final int handle) {
-        world.request.reset().functionHandle(handle).payloadLength(1);
-        world.protocol.invoke(world.now, world.request, "a");
-    }
-
-    private void assertEnd(final ClientEnd end, final EndReason reason) {
-        assertEquals(end, world.onlyEnd().end());
-        assertEquals(reason, world.onlyEnd().reason());
+    private void welcomeAs(final long clientId, final long secretHigh, final long secretLow) {
+        final long high = out.nonces.get(0);
+        final long low = out.nonces.get(1);
+        world.peers.onClientWelcome(
+                world.now, 1, world.egress++, high, low, clientId, secretHigh, secretLow, MS, 1, 2);
     }
 }

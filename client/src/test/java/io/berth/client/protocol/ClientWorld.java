@@ -281,4 +281,25 @@ final class ClientWorld {
         }
         return out.ends.get(0);
     }
+
+    void assertEnd(final ClientEnd end, final EndReason reason) {
+        assertEquals(end, onlyEnd().end());
+        assertEquals(reason, onlyEnd().reason());
+    }
+
+    void invokePlaced(final String payload) {
+        invokePlaced(payload, 10_000);
+    }
+
+    /** Makes the first call, places it under token 100, and forgets what was sent. */
+    void invokePlaced(final String payload, final long deadlineMs) {
+        invoke(payload, false, deadlineMs);
+        placed(0, 1, 100);
+        out.take();
+    }
+
+    void invokeNamed(final int handle) {
+        request.reset().functionHandle(handle).payloadLength(1);
+        protocol.invoke(now, request, "a");
+    }
 }
