@@ -12,7 +12,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.LogSettings;
-import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.worker.jvm.CLibrary;
@@ -165,17 +164,8 @@ class JavaStartTest extends RealProcesses {
                             o.runtimeName = "java" + newest();
                             o.logging = new LogSettings(true, "WARN", "INFO", "");
                         });
-        final Manifest manifest =
-                new Manifest(
-                        "shop",
-                        FunctionRuntime.JAVA,
-                        store(zip),
-                        zip.length,
-                        Observer.class.getName() + "::h",
-                        environment,
-                        Map.of(),
-                        options);
-        return "shop/" + store(manifest.toBytes());
+        final String handler = Observer.class.getName() + "::h";
+        return deploy(FunctionRuntime.JAVA, handler, zip, environment, options);
     }
 
     private Map<String, String> observe(final String function) throws IOException {

@@ -8,10 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
-import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.storage.Sha256;
 import io.berth.worker.process.HostDriver.Box;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -128,21 +126,8 @@ class NodeCacheTest extends RealProcesses {
     private String deploy(
             final byte[] zip, final Layer layer, final Map<String, String> environment)
             throws IOException {
-        final byte[] manifest =
-                new Manifest(
-                                "shop",
-                                FunctionRuntime.NODE,
-                                Sha256.of(zip),
-                                zip.length,
-                                "app.handler",
-                                environment,
-                                Map.of(),
-                                SandboxOptions.DEFAULTS.with(
-                                        draft -> draft.layers = List.of(layer)))
-                        .toBytes();
-        Files.write(directory.resolve(Sha256.of(zip)), zip);
-        Files.write(directory.resolve(Sha256.of(manifest)), manifest);
-        return "shop/" + Sha256.of(manifest);
+        final SandboxOptions options = SandboxOptions.DEFAULTS.with(o -> o.layers = List.of(layer));
+        return deploy(FunctionRuntime.NODE, "app.handler", zip, environment, options);
     }
 
     private String call(final String code) {

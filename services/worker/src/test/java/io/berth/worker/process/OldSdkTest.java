@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.berth.code.FunctionRuntime;
-import io.berth.code.Manifest;
 import io.berth.code.SandboxOptions;
 import io.berth.schemas.protocol.SandboxKind;
-import io.berth.storage.Sha256;
 import io.berth.worker.process.HostDriver.Box;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,20 +101,14 @@ class OldSdkTest extends RealProcesses {
 
     private String call(final byte[] zip, final Map<String, String> environment)
             throws IOException {
-        final byte[] manifest =
-                new Manifest(
-                                "shop",
-                                FunctionRuntime.NODE,
-                                Sha256.of(zip),
-                                zip.length,
-                                "app.handler",
-                                environment,
-                                Map.of(),
-                                SandboxOptions.DEFAULTS)
-                        .toBytes();
-        Files.write(directory.resolve(Sha256.of(zip)), zip);
-        Files.write(directory.resolve(Sha256.of(manifest)), manifest);
-        try (Box box = driver.start(SandboxKind.PROCESS, "shop/" + Sha256.of(manifest), 1)) {
+        final String code =
+                deploy(
+                        FunctionRuntime.NODE,
+                        "app.handler",
+                        zip,
+                        environment,
+                        SandboxOptions.DEFAULTS);
+        try (Box box = driver.start(SandboxKind.PROCESS, code, 1)) {
             return box.started().call("").word();
         }
     }

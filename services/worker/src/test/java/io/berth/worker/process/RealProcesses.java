@@ -199,7 +199,25 @@ abstract class RealProcesses implements CodeSource {
         assumeTrue(
                 working.computeIfAbsent(runtime, this::works),
                 runtime.text() + " is not installed, or does not run here");
+        final String code = deploy(runtime, handler, zip(files), environment, options);
+        return driver.start(SandboxKind.PROCESS, code, slots);
+    }
+
+    Layer layer(final Map<String, byte[]> files) throws IOException {
         final byte[] zip = zip(files);
+        return new Layer("shared", 1, store(zip), zip.length);
+    }
+
+    /**
+     * Stores a zip and its manifest, and returns the function's code as a start command names it.
+     */
+    String deploy(
+            final FunctionRuntime runtime,
+            final String handler,
+            final byte[] zip,
+            final Map<String, String> environment,
+            final SandboxOptions options)
+            throws IOException {
         final Manifest manifest =
                 new Manifest(
                         "shop",
@@ -210,12 +228,7 @@ abstract class RealProcesses implements CodeSource {
                         environment,
                         Map.of(),
                         options);
-        return driver.start(SandboxKind.PROCESS, "shop/" + store(manifest.toBytes()), slots);
-    }
-
-    Layer layer(final Map<String, byte[]> files) throws IOException {
-        final byte[] zip = zip(files);
-        return new Layer("shared", 1, store(zip), zip.length);
+        return "shop/" + store(manifest.toBytes());
     }
 
     private boolean works(final FunctionRuntime runtime) {

@@ -26,6 +26,7 @@ import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes what a balancer and callers say, and hands it to a worker. */
 public final class Peers {
@@ -391,5 +392,17 @@ public final class Peers {
     /** Hands the runtime a Run that came alone. */
     public static void begin(final SandboxRuntime runtime, final RunDecoder run) {
         runtime.run(run, new RunInput().wrap(run));
+    }
+
+    /** Hands the runtime such a Run for the first slot of a sandbox. */
+    public static void begin(
+            final SandboxRuntime runtime,
+            final long sandboxId,
+            final long token,
+            final long invocationId,
+            final long timeoutNs,
+            final byte[] payload) {
+        final DirectBuffer body = new UnsafeBuffer(payload);
+        begin(runtime, run(sandboxId, 0, token, invocationId, timeoutNs, body, 0, payload.length));
     }
 }

@@ -91,13 +91,7 @@ class WorkerRegistrationTest {
     void shouldStopEverythingThenComeBackAsANewIncarnationWhenDeclaredDead() {
         final WorkerFixture worker = WorkerFixture.registered().sandbox(1).sandbox(2);
         worker.run(1, 10);
-        worker.peers.onWorkerUnknown(
-                worker.nowNs,
-                worker.term,
-                ++worker.egress,
-                WORKER_ID,
-                worker.epoch,
-                RejectReason.INCARNATION_DEAD);
+        tellUnknown(worker, RejectReason.INCARNATION_DEAD);
         worker.poll();
         assertTrue(worker.runtime.contains("interrupt 1 10"));
         assertTrue(worker.runtime.contains("stop 2"));
@@ -146,13 +140,7 @@ class WorkerRegistrationTest {
     void shouldHaltWhenDeclaredDeadWithARunThatDoesNotEnd() {
         final WorkerFixture worker = WorkerFixture.registered().sandbox(1);
         worker.run(1, 10);
-        worker.peers.onWorkerUnknown(
-                worker.nowNs,
-                worker.term,
-                ++worker.egress,
-                WORKER_ID,
-                worker.epoch,
-                RejectReason.INCARNATION_DEAD);
+        tellUnknown(worker, RejectReason.INCARNATION_DEAD);
         worker.after(1_999);
         assertEquals(null, worker.halted);
         worker.after(2);
@@ -273,13 +261,7 @@ class WorkerRegistrationTest {
     @Test
     void shouldSayHelloAgainOnTheSameSessionWhenItsRegistrationIsUnknown() {
         final WorkerFixture worker = WorkerFixture.registered();
-        worker.peers.onWorkerUnknown(
-                worker.nowNs,
-                worker.term,
-                ++worker.egress,
-                WORKER_ID,
-                worker.epoch,
-                RejectReason.UNKNOWN_WORKER);
+        tellUnknown(worker, RejectReason.UNKNOWN_WORKER);
         worker.poll();
         assertEquals(2, worker.hellos.size());
         assertEquals(worker.hellos.get(0).incarnation(), worker.hellos.get(1).incarnation());
@@ -393,5 +375,10 @@ class WorkerRegistrationTest {
         worker.after(500);
         assertEquals(0, worker.reconnects, "it was answered");
         assertTrue(worker.protocol.holdsLease(worker.nowNs));
+    }
+
+    private static void tellUnknown(final WorkerFixture worker, final RejectReason reason) {
+        worker.peers.onWorkerUnknown(
+                worker.nowNs, worker.term, ++worker.egress, WORKER_ID, worker.epoch, reason);
     }
 }

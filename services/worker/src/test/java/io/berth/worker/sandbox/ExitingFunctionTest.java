@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,9 +78,7 @@ class ExitingFunctionTest {
                             SandboxKind.HANDLER,
                             "exits",
                             "Exits.jar#example.Exits"));
-            Peers.begin(
-                    sandboxes,
-                    Peers.run(1, 0, 10, 110, 60_000_000_000L, new UnsafeBuffer(new byte[1]), 0, 1));
+            Peers.begin(sandboxes, 1, 10, 110, 60_000_000_000L, new byte[1]);
             Eventually.await(
                     Duration.ofSeconds(60),
                     () -> "the end of the sandbox",

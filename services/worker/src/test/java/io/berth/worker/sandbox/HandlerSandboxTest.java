@@ -184,8 +184,7 @@ class HandlerSandboxTest implements SandboxListener {
     void shouldNotBeginWhatIsPastItsTimeLimitWhenItsTurnComes() {
         start(SOURCE);
         final byte[] payload = "hello".getBytes(StandardCharsets.UTF_8);
-        Peers.begin(
-                host, Peers.run(1, 0, 10, 110, 0, new UnsafeBuffer(payload), 0, payload.length));
+        Peers.begin(host, 1, 10, 110, 0, payload);
         await(() -> heard.size() == 2);
         assertEquals("ended 1 10 false interrupted", heard.get(1));
         run(11, "nothing");
@@ -328,17 +327,7 @@ class HandlerSandboxTest implements SandboxListener {
 
     private void run(final long token, final String payload) {
         final byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-        Peers.begin(
-                host,
-                Peers.run(
-                        1,
-                        0,
-                        token,
-                        100 + token,
-                        5_000_000_000L,
-                        new UnsafeBuffer(bytes),
-                        0,
-                        bytes.length));
+        Peers.begin(host, 1, token, 100 + token, 5_000_000_000L, bytes);
     }
 
     @Override

@@ -15,7 +15,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.SystemNanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,15 +141,11 @@ class RelayTest implements SandboxListener {
             lastToken++;
             Peers.begin(
                     host,
-                    Peers.run(
-                            id,
-                            0,
-                            lastToken,
-                            lastToken,
-                            FOREVER_NS,
-                            new UnsafeBuffer(new byte[] {id == blocked ? BLOCK : RETURN}),
-                            0,
-                            1));
+                    id,
+                    lastToken,
+                    lastToken,
+                    FOREVER_NS,
+                    new byte[] {id == blocked ? BLOCK : RETURN});
         }
     }
 

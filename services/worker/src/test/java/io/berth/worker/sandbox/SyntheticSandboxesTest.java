@@ -147,7 +147,7 @@ class SyntheticSandboxesTest implements SandboxListener {
         heard.clear();
         for (int i = 1; i <= 300; i++) {
             final byte[] text = SyntheticPayload.encode((i * 7919) % 301, false);
-            Peers.begin(host, Peers.run(i, 0, i, i, 1_000, new UnsafeBuffer(text), 0, text.length));
+            Peers.begin(host, i, i, i, 1_000, text);
         }
         at(nowNs + 400_000);
         final List<String> expected = new ArrayList<>();
@@ -175,8 +175,7 @@ class SyntheticSandboxesTest implements SandboxListener {
 
     private void run(final long token, final String payload) {
         final byte[] bytes = payload.getBytes(StandardCharsets.US_ASCII);
-        Peers.begin(
-                host, Peers.run(1, 0, token, 1, 1_000, new UnsafeBuffer(bytes), 0, bytes.length));
+        Peers.begin(host, 1, token, 1, 1_000, bytes);
     }
 
     private void at(final long newNowNs) {
