@@ -85,17 +85,7 @@ class CheckerTest {
     }
 
     private static void cutOffWithAPayloadUnderWay(final Tampering tampering) {
-        final Scenario scenario = Scenario.with(1, SECOND, tampering).warm();
-        scenario.world().payloads.delayTo(scenario.worker().name(), 8 * SECOND);
-        final int from = scenario.entries();
-        scenario.call();
-        scenario.until(() -> scenario.entryOf("invoke", from) >= 0, "the invoke");
-        scenario.world()
-                .cluster
-                .holdBack(message -> message.get(0).name().equals("workerHello"), 60 * SECOND);
-        scenario.worker().loseSessionUnnoticed();
-        scenario.pass(100 * SECOND);
-        scenario.finish();
+        MutantScenarios.cutOffWithAPayloadUnderWay(Scenario.with(1, SECOND, tampering));
     }
 
     private static void assertFound(final Supplier<Tampering> tampering, final String reason) {

@@ -1,12 +1,15 @@
 package io.berth.simulation;
 
+import io.berth.placement.PlacementCommands;
 import io.berth.placement.PlacementCommands.FunctionSettings;
+import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.OperatorRequests.RestoreZone;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.ClusterSettings;
 import io.berth.placement.state.PolicySettings;
 import io.berth.simulation.model.Call;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Violations of what operators are promised: the heart is told something else than was asked. */
@@ -28,6 +31,23 @@ public final class ContractTampering implements Tampering {
     private static Tampering ofRejections(final UnaryOperator<Call> change) {
         return new ContractTampering(
                 call -> call, call -> call.name().equals("rejected") ? change.apply(call) : call);
+    }
+
+    /** Replaces each such command with another request. */
+    private static Tampering replacing(
+            final String command, final Function<Call, IngressMessage> request) {
+        final CallRecorder<PlacementCommands> recorder =
+                new CallRecorder<>(PlacementCommands.class);
+        return ofCommands(
+                command,
+                call -> {
+                    recorder.target().receive(call.number("timestampNs"), request.apply(call));
+                    return recorder.take().get(0);
+                });
+    }
+
+    private static RestoreZone restoring(final Call call, final int zone) {
+        return new RestoreZone(call.number("sessionId"), call.number("correlationId"), zone);
     }
 
     @Override
@@ -149,20 +169,7 @@ public final class ContractTampering implements Tampering {
     }
 
     static Tampering forgettingThePolicy() {
-        final CallRecorder<io.berth.placement.PlacementCommands> recorder =
-                new CallRecorder<>(io.berth.placement.PlacementCommands.class);
-        return ofCommands(
-                "setPolicy",
-                call -> {
-                    recorder.target()
-                            .receive(
-                                    call.number("timestampNs"),
-                                    new RestoreZone(
-                                            call.number("sessionId"),
-                                            call.number("correlationId"),
-                                            60));
-                    return recorder.take().get(0);
-                });
+        return replacing("setPolicy", call -> restoring(call, 60));
     }
 
     static Tampering servingOneTenantFirst() {
@@ -181,37 +188,17 @@ public final class ContractTampering implements Tampering {
     }
 
     static Tampering drainingNoWorker() {
-        final CallRecorder<io.berth.placement.PlacementCommands> recorder =
-                new CallRecorder<>(io.berth.placement.PlacementCommands.class);
-        return ofCommands(
+        return replacing(
                 "drainWorker",
-                call -> {
-                    recorder.target()
-                            .receive(
-                                    call.number("timestampNs"),
-                                    new UndrainWorker(
-                                            call.number("sessionId"),
-                                            call.number("correlationId"),
-                                            call.argument("worker")));
-                    return recorder.take().get(0);
-                });
+                call ->
+                        new UndrainWorker(
+                                call.number("sessionId"),
+                                call.number("correlationId"),
+                                call.argument("worker")));
     }
 
     static Tampering evacuatingNoZone() {
-        final CallRecorder<io.berth.placement.PlacementCommands> recorder =
-                new CallRecorder<>(io.berth.placement.PlacementCommands.class);
-        return ofCommands(
-                "evacuateZone",
-                call -> {
-                    recorder.target()
-                            .receive(
-                                    call.number("timestampNs"),
-                                    new RestoreZone(
-                                            call.number("sessionId"),
-                                            call.number("correlationId"),
-                                            (int) call.number("zone")));
-                    return recorder.take().get(0);
-                });
+        return replacing("evacuateZone", call -> restoring(call, (int) call.number("zone")));
     }
 
     static Tampering drainingForEver() {

@@ -280,7 +280,11 @@ final class MutantScenarios {
     }
 
     private void cutOff() {
-        begin(1, SECOND).warm();
+        cutOffWithAPayloadUnderWay(begin(1, SECOND));
+    }
+
+    static void cutOffWithAPayloadUnderWay(final Scenario scenario) {
+        scenario.warm();
         scenario.world().payloads.delayTo(scenario.worker().name(), 8 * SECOND);
         final int from = scenario.entries();
         scenario.call();
@@ -485,17 +489,7 @@ final class MutantScenarios {
         scenario.world()
                 .operator
                 .createFunction(
-                        new FunctionSettings(
-                                like.tenant(),
-                                like.name(),
-                                like.kind(),
-                                like.code(),
-                                like.timeoutNs() + SECOND,
-                                like.keepAliveNs(),
-                                like.expectedStartUpNs(),
-                                like.memoryMb(),
-                                like.reservedConcurrency(),
-                                like.maxQueued()));
+                        Scenario.settings(like.reservedConcurrency(), like.timeoutNs() + SECOND));
         scenario.pass(SECOND);
         callMany(3);
     }
