@@ -1,5 +1,6 @@
 package io.berth.node.group;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -97,9 +98,7 @@ class NodeRejoinTest {
                         () -> NodeRejoin.run(changed, log::add, () -> false));
 
         assertEquals(NodeStartException.EXIT_CONFIGURATION, refusal.exitCode());
-        assertTrue(
-                refusal.getMessage().contains("lists 5 node(s), but the cluster has 3"),
-                refusal::getMessage);
+        assertHas(refusal.getMessage(), "lists 5 node(s), but the cluster has 3");
         assertFalse(Membership.hasData(changed.nodeDir()));
     }
 

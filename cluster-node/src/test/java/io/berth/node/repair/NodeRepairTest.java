@@ -1,5 +1,6 @@
 package io.berth.node.repair;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -70,9 +71,7 @@ class NodeRepairTest {
                 () -> {},
                 () -> log.toString().split("node 1: ready").length > 2);
 
-        assertTrue(
-                log.toString().contains("node 1: ALARM: the state of this node differs"),
-                log::toString);
+        assertHas(log.toString(), "node 1: ALARM: the state of this node differs");
         assertNull(NodeRepair.reason(odd));
         assertTrue(Membership.hasData(odd.resolve(NodeRepair.SET_ASIDE)));
         assertEquals(0, NodeRepair.lastRepairS(cell.configuration(0).nodeDir()));

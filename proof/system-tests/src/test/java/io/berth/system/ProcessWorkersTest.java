@@ -2,6 +2,7 @@ package io.berth.system;
 
 import static io.berth.system.DrillAssert.assertPasses;
 import static io.berth.system.TestCluster.oneNode;
+import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,11 +37,7 @@ class ProcessWorkersTest {
             final String reason = "No module named 'absent'";
             final InvocationResult unstarted = client.invoke("drill/app", new byte[0]).join();
             assertTrue(unstarted.message().contains(reason), unstarted::message);
-            assertTrue(
-                    cluster.operator()
-                            .describeFunction("drill", "app")
-                            .startProblem()
-                            .contains(reason));
+            assertHas(cluster.operator().describeFunction("drill", "app").startProblem(), reason);
 
             deploy(
                     cluster,
@@ -50,9 +47,9 @@ class ProcessWorkersTest {
             final InvocationResult late =
                     client.invoke("drill/app", new byte[] {'1'}, withTail).join();
             assertEquals(EndReason.TIMED_OUT, late.reason());
-            assertTrue(
-                    new String(late.attributes().logTail(), UTF_8)
-                            .contains("Task timed out after 2.00 seconds"));
+            assertHas(
+                    new String(late.attributes().logTail(), UTF_8),
+                    "Task timed out after 2.00 seconds");
             assertEquals("null", client.invoke("drill/app", new byte[0]).join().text());
         }
     }

@@ -1,5 +1,6 @@
 package io.berth.proof.replay;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -107,10 +108,7 @@ class ReplayReportTest {
         assertTrue(report.holds(), report::complaint);
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
         report.print(new PrintStream(text, true, StandardCharsets.UTF_8));
-        assertTrue(
-                text.toString(StandardCharsets.UTF_8)
-                        .contains("warning: some calls were sent up to 120"),
-                text::toString);
+        assertHas(text.toString(StandardCharsets.UTF_8), "warning: some calls were sent up to 120");
     }
 
     @Test
@@ -138,7 +136,7 @@ class ReplayReportTest {
         }
         final ReplayReport report = report();
         assertFalse(report.holds());
-        assertTrue(report.complaint().contains("DEADLINE=" + PLAN.size() / 100), report::complaint);
+        assertHas(report.complaint(), "DEADLINE=" + PLAN.size() / 100);
     }
 
     @Test

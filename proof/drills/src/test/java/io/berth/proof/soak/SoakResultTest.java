@@ -1,5 +1,6 @@
 package io.berth.proof.soak;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -84,9 +85,7 @@ class SoakResultTest {
         assertFalse(result(2).holds(0), "one has no end");
         end(ClientEnd.UNKNOWN, EndReason.DEADLINE, PlacementKind.WARM);
         assertFalse(result(2).holds(0), "one is lost");
-        assertTrue(
-                result(2).complaint(99.5).contains("0 unanswered, 1 lost, 50.00 % completed"),
-                result(2).complaint(99.5));
+        assertHas(result(2).complaint(99.5), "0 unanswered, 1 lost, 50.00 % completed");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.berth.proof.watch;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -102,9 +103,7 @@ class ResourceWatchTest {
                 growth.toString());
         final ByteArrayOutputStream printed = new ByteArrayOutputStream();
         watch.print(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        assertTrue(
-                printed.toString(StandardCharsets.UTF_8).contains("GROWS: node-7: file handles"),
-                printed.toString(StandardCharsets.UTF_8));
+        assertHas(printed.toString(StandardCharsets.UTF_8), "GROWS: node-7: file handles");
     }
 
     @Test
@@ -265,7 +264,7 @@ class ResourceWatchTest {
         final ResourceWatch watch = watch(false, look -> {});
         assertTrue(watch.rss() > 1 << 20);
         assertTrue(watch.memoryMb().get("node-7").size() == LOOKS);
-        assertTrue(watch.toMap().get("processes").toString().contains("fileHandles"));
+        assertHas(watch.toMap().get("processes").toString(), "fileHandles");
         assertTrue(watch.toMap().get("growing") instanceof List<?>);
     }
 }

@@ -1,9 +1,9 @@
 package io.berth.simulation.check;
 
 import static io.berth.simulation.model.VirtualTime.SECOND;
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.OperatorMessages.AdminResult;
@@ -93,8 +93,6 @@ class KeepAliveCheckerTest {
     void shouldFindTheLastProvisionedOneStoppedWhileNoStartHasRunOutOfTime() {
         log.pass(log.limits.cell().startTimeoutNs() / 2);
         final CheckFailure failure = assertThrows(CheckFailure.class, this::bothGo);
-        assertTrue(
-                failure.getMessage().contains("1 sandboxes of f1 are provisioned and only 0 left"),
-                failure.getMessage());
+        assertHas(failure.getMessage(), "1 sandboxes of f1 are provisioned and only 0 left");
     }
 }

@@ -104,10 +104,9 @@ class ClusterAccessTest {
         assertEquals(
                 List.of(ofShop),
                 poll(frontEnd, 0).access().keys().stream().map(AccessKey::of).toList());
-        assertTrue(
-                assertThrows(IOException.class, () -> poll(frontEnd, Long.MAX_VALUE))
-                        .getMessage()
-                        .contains("does not have the state"));
+        assertHas(
+                assertThrows(IOException.class, () -> poll(frontEnd, Long.MAX_VALUE)).getMessage(),
+                "does not have the state");
         berth.ok("keys withdraw front-end-b");
     }
 

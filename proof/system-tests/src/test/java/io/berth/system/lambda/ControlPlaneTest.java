@@ -3,6 +3,7 @@ package io.berth.system.lambda;
 import static io.berth.system.TestCluster.oneNode;
 import static io.berth.testing.Texts.assertHas;
 import static io.berth.testing.Texts.assertHasRow;
+import static io.berth.testing.Texts.assertLacks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -277,10 +278,8 @@ class ControlPlaneTest {
             final JsonNode changed =
                     ask("PUT <it>/configuration {Environment:{Variables:{A:'a'}}}");
             assertEquals(1024, changed.at("/EphemeralStorage/Size").asInt());
-            assertTrue(
-                    changed.path("LastUpdateStatusReason")
-                            .asText()
-                            .contains("release 0.2 have no effect"));
+            assertHas(
+                    changed.path("LastUpdateStatusReason").asText(), "release 0.2 have no effect");
             assertHas(berth("update", "--env=B=b"), "release 0.2 have no effect");
             assertEquals(SandboxOptions.LEGACY, manifest.get().options());
 
@@ -322,7 +321,7 @@ class ControlPlaneTest {
         do {
             final JsonNode page =
                     ask("GET <functions>/?FunctionVersion=ALL&MaxItems=5&Marker=" + marker);
-            assertFalse(page.toString().contains("foreign"));
+            assertLacks(page.toString(), "foreign");
             page.path("Functions")
                     .valueStream()
                     .filter(one -> one.path("FunctionName").asText().equals(function))
