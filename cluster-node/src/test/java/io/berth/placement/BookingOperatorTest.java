@@ -40,10 +40,6 @@ class BookingOperatorTest {
         return cell.out.last("placed");
     }
 
-    private void send(final IngressMessage message) {
-        cell.receive(message);
-    }
-
     /** So many runs have begun under the only booking that was used. */
     private void tell(final Said placed, final long runs, final boolean isRunning) {
         final BookingUse use =
@@ -51,11 +47,11 @@ class BookingOperatorTest {
         use.laterRuns = runs - 1;
         use.completed = isRunning ? runs - 1 : runs;
         use.add(placed.longArg(6), placed.longArg(5), 0, 0, runs).running = isRunning;
-        send(use);
+        cell.receive(use);
     }
 
     private Object preface(final IngressMessage question, final String answer) {
-        send(question);
+        cell.receive(question);
         final Object[] fields = cell.out.last(answer).args();
         return fields[fields.length - 1];
     }
@@ -67,10 +63,6 @@ class BookingOperatorTest {
                 .get(0);
     }
 
-    private void restart() {
-        cell.reload();
-    }
-
     // ---- held and running
 
     @Test
@@ -78,7 +70,7 @@ class BookingOperatorTest {
         final Said used = book(function);
         final Said untold = book(function);
         tell(used, 7, true);
-        restart();
+        cell.reload();
 
         assertEquals(
                 new Preface.FunctionBookings(function, BookingMode.AUTO, true, 2, 1, 1),
@@ -102,7 +94,7 @@ class BookingOperatorTest {
     void shouldCountEachRunOnceThoughItIsToldTwiceOrItsSandboxIsGone() {
         final Said placed = book(function);
         tell(placed, 400, false);
-        restart();
+        cell.reload();
         tell(placed, 400, false);
         worker.bookingOverAndStopped(placed);
         tell(placed, 1_000, false);
@@ -129,8 +121,7 @@ class BookingOperatorTest {
     // ---- the setting of a function
 
     private Object set(final String name, final BookingMode mode) {
-        send(new SetBookings(Cell.ADMIN, 1, "acme", name, mode));
-        return cell.out.last("adminResult").args()[4];
+        return cell.ask(new SetBookings(Cell.ADMIN, 1, "acme", name, mode));
     }
 
     /** Tokens whose workers were told to end them. */
@@ -148,7 +139,7 @@ class BookingOperatorTest {
         assertEquals(RejectReason.NONE, set("f", BookingMode.OFF));
         assertEquals(1, cell.out.last("adminResult").longArg(3));
         assertTrue(revoked().size() < 100, "an entry is bounded");
-        restart();
+        cell.reload();
         cell.pass(100);
         assertEquals(100, revoked().size());
 
@@ -188,7 +179,7 @@ class BookingOperatorTest {
 
         cell.function(FunctionMaker.named("f").reserved(2).settings());
         assertEquals(List.of(first.longArg(5)), revoked());
-        restart();
+        cell.reload();
         cell.function(FunctionMaker.named("f").reserved(1).settings());
         assertEquals(List.of(first.longArg(5), second.longArg(5)), revoked());
     }
@@ -202,7 +193,7 @@ class BookingOperatorTest {
 
         cell.tenantLimit("acme", 3);
         assertTrue(revoked().size() < 97, "an entry is bounded");
-        restart();
+        cell.reload();
         cell.tenantLimit("acme", 3);
         cell.pass(200);
         assertEquals(97, revoked().size());
@@ -238,22 +229,22 @@ class BookingOperatorTest {
 
     private List<Object> held() {
         cell.out.clear();
-        send(new OperatorRequests.ListHeldCalls(Cell.ADMIN, 1, 0));
+        cell.receive(new OperatorRequests.ListHeldCalls(Cell.ADMIN, 1, 0));
         return cell.out.listed("heldCallsPage");
     }
 
     @Test
     void shouldShowWhatAClientHoldsBackUntilItSaysNoneOrNothing() {
-        send(new ClientRequests.HeldCalls(client.session, client.id, 64));
-        send(new ClientRequests.HeldCalls(cell.newSession(), client.id, 9));
-        restart();
+        cell.receive(new ClientRequests.HeldCalls(client.session, client.id, 64));
+        cell.receive(new ClientRequests.HeldCalls(cell.newSession(), client.id, 9));
+        cell.reload();
         cell.pass(2_900);
         assertEquals(List.of(new OperatorPages.HeldCallsDescription(client.id, 64)), held());
         cell.pass(100);
         assertEquals(List.of(), held());
 
-        send(new ClientRequests.HeldCalls(client.session, client.id, 5));
-        send(new ClientRequests.HeldCalls(client.session, client.id, 0));
+        cell.receive(new ClientRequests.HeldCalls(client.session, client.id, 5));
+        cell.receive(new ClientRequests.HeldCalls(client.session, client.id, 0));
         assertEquals(List.of(), held());
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.placement;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -105,13 +106,11 @@ class OperatorRulesTest {
 
     private static RejectReason create(
             final Cell cell, final PlacementCommands.FunctionSettings settings) {
-        cell.receive(new CreateFunction(Cell.ADMIN, 9, settings));
-        return reason(cell);
+        return cell.ask(new CreateFunction(Cell.ADMIN, 9, settings));
     }
 
     private static RejectReason initialise(final Cell cell, final ClusterSettings settings) {
-        cell.receive(new InitialiseCell(Cell.ADMIN, 9, settings));
-        return reason(cell);
+        return cell.ask(new InitialiseCell(Cell.ADMIN, 9, settings));
     }
 
     private static RejectReason reason(final Cell cell) {
@@ -197,7 +196,7 @@ class OperatorRulesTest {
         assertEquals(RejectReason.UNKNOWN_FUNCTION, reason(cell));
         cell.machine.receive(cell.nowNs, new ResolveFunction(Cell.ADMIN, 4, "acme", "nothing"));
         final Said resolved = cell.out.last("functionResolved");
-        assertTrue(resolved.toString().contains("UNKNOWN_FUNCTION"), resolved.toString());
+        assertHas(resolved.toString(), "UNKNOWN_FUNCTION");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.berth.placement.message.OperatorRequests.DrainWorker;
 import io.berth.placement.message.OperatorRequests.UndrainWorker;
 import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.ClusterTable;
+import io.berth.placement.state.PolicySettings;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
@@ -82,15 +83,13 @@ class ProvisionedConcurrencyTest {
     }
 
     private void provisionRate(final int size, final long periodMs) {
+        final PolicySettings current = cell.machine.state().policy;
         cell.policy(
-                cell.machine
-                        .state()
-                        .policy
-                        .with(
-                                p -> {
-                                    p.provisionSize = size;
-                                    p.provisionPeriodNs = periodMs * MS;
-                                }));
+                current.with(
+                        p -> {
+                            p.provisionSize = size;
+                            p.provisionPeriodNs = periodMs * MS;
+                        }));
     }
 
     // ---- started ahead

@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import static io.berth.simulation.LoadScene.expect;
 import static io.berth.simulation.Scenario.FUNCTION;
 import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
@@ -11,7 +12,6 @@ import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.placement.message.VersionMessages.ListVersions;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.simulation.model.Call;
-import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.model.SimulatedCall;
 import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.wire.Route;
@@ -99,7 +99,7 @@ final class OutageScenarios {
 
     private void servesFor(final int seconds) {
         for (int i = 0; i < seconds; i++) {
-            require(Scenario.ran(call(0)), "a warm function is not served");
+            expect(Scenario.ran(call(0)), "a warm function is not served");
             scenario.pass(SECOND);
         }
     }
@@ -119,31 +119,25 @@ final class OutageScenarios {
                 .sinceStrandedNs(FunctionCatalog.tenantOf(FUNCTION), FUNCTION);
     }
 
-    private static void require(final boolean holds, final String otherwise) {
-        if (!holds) {
-            throw new CheckFailure(otherwise);
-        }
-    }
-
     private void nodesAway() {
         servesFor(3);
-        require(scenario.logged("invoke") == 1, "a warm call needs a log entry");
+        expect(scenario.logged("invoke") == 1, "a warm call needs a log entry");
         world.cluster.killLeader();
         world.cluster.closeAllSessionsSoon();
         servesFor(36);
-        require(
+        expect(
                 start(1).reason == EndReason.UNAVAILABLE,
                 "a call without a booking is not refused at once");
         scenario.pass(5 * SECOND);
         final SimulatedCall late =
                 scenario.client().call(FUNCTION, 60 * SECOND, 25 * SECOND, false, false);
         scenario.pass(1_100 * MS);
-        require(late.end == ClientEnd.NOT_RUN, "a call runs or waits beyond the policy");
+        expect(late.end == ClientEnd.NOT_RUN, "a call runs or waits beyond the policy");
         world.cluster.elect(0);
         world.cluster.logAllCloses();
         scenario.pass(5 * SECOND);
         servesFor(1);
-        require(scenario.said("startSandbox") == 1, "the sandbox was lost");
+        expect(scenario.said("startSandbox") == 1, "the sandbox was lost");
     }
 
     private void cutOffWithClient() {
@@ -154,10 +148,10 @@ final class OutageScenarios {
     private void cutOff() {
         cutOffWithClient();
         servesFor(30);
-        require(concurrencyOfOther() == 1, "the other side does not get its half of the limit");
-        require(sinceStrandedNs() == 0, "a retry overlooks the dead worker");
+        expect(concurrencyOfOther() == 1, "the other side does not get its half of the limit");
+        expect(sinceStrandedNs() == 0, "a retry overlooks the dead worker");
         scenario.pass(25 * SECOND);
-        require(
+        expect(
                 concurrencyOfOther() == 2 && sinceStrandedNs() > 0,
                 "a stranded slot is never freed");
     }
@@ -180,38 +174,38 @@ final class OutageScenarios {
         servesFor(6);
         world.operator.raiseCellEpoch(2, 10 * SECOND);
         servesFor(18);
-        require(
+        expect(
                 concurrencyOfOther() == 1 && sinceStrandedNs() == 0,
                 "a hidden booking is not allowed for");
         scenario.pass(POLICY_NS);
-        require(concurrencyOfOther() == 2, "the limit stays halved");
+        expect(concurrencyOfOther() == 2, "the limit stays halved");
     }
 
     private void recalled() {
         reserve(4);
-        require(
+        expect(
                 Scenario.ran(call(1))
                         && !scenario.lastPlaced().argument("kind").toString().equals("COLD"),
                 "an idle booking causes a cold call");
         scenario.pass(10 * SECOND);
         world.cluster.killLeader();
         scenario.pass(10 * SECOND);
-        require(
+        expect(
                 Scenario.ran(call(0)) && Scenario.ran(call(1)),
                 "a recalled booking is not replaced");
         world.cluster.elect(0);
     }
 
     private void atLimit() {
-        require(concurrencyOfOther() == 2, "an idle booking lowers the limit");
+        expect(concurrencyOfOther() == 2, "an idle booking lowers the limit");
     }
 
     private void unused() {
         final long keepAliveNs = Scenario.settings(2).keepAliveNs();
         scenario.pass(keepAliveNs - 5 * SECOND);
-        require(world.checker.state().held().size() == 1, "a lasting booking ends early");
+        expect(world.checker.state().held().size() == 1, "a lasting booking ends early");
         scenario.pass(10 * SECOND);
-        require(world.checker.state().sandboxes().isEmpty(), "a sandbox outlasts its keep-alive");
+        expect(world.checker.state().sandboxes().isEmpty(), "a sandbox outlasts its keep-alive");
     }
 
     private void beginTimeout() {
@@ -221,10 +215,10 @@ final class OutageScenarios {
         world.cluster.killLeader();
         final SimulatedCall call = start(1);
         scenario.pass(2_100 * MS);
-        require(call.reason == EndReason.UNAVAILABLE, "a call outlasts its begin timeout");
+        expect(call.reason == EndReason.UNAVAILABLE, "a call outlasts its begin timeout");
         world.cluster.elect(0);
         scenario.pass(5 * SECOND);
-        require(call.begins == 0, "a refused call runs later");
+        expect(call.begins == 0, "a refused call runs later");
     }
 
     private void longElection() {
@@ -233,7 +227,7 @@ final class OutageScenarios {
         world.workers.forEach(worker -> worker.loginNs = SECOND);
         scenario.changeLeader(15 * SECOND, 0);
         scenario.pass(10 * SECOND);
-        require(
+        expect(
                 before.equals(world.workers.stream().map(SimulatedWorker::session).toList()),
                 "a worker gives up its session");
     }
@@ -244,7 +238,7 @@ final class OutageScenarios {
             world.workers.get(i).cutOff((i + 1) * 20 * SECOND);
         }
         scenario.pass(70 * SECOND);
-        require(
+        expect(
                 before.equals(world.checker.state().workers().keySet()),
                 "a silent fleet is declared dead");
     }
@@ -252,9 +246,9 @@ final class OutageScenarios {
     private void alone() {
         scenario.client().cutOff(POLICY_NS);
         servesFor(10);
-        require(!scenario.client().protocol.isCutOff(), "a client that serves counts as useless");
+        expect(!scenario.client().protocol.isCutOff(), "a client that serves counts as useless");
         scenario.pass(20 * SECOND);
-        require(
+        expect(
                 call(0).end == ClientEnd.NOT_RUN && scenario.client().protocol.isCutOff(),
                 "a client does not notice that it alone is cut off");
     }
@@ -263,9 +257,9 @@ final class OutageScenarios {
         world.payloads.breakConnection(scenario.client().name(), host.name(), 30 * SECOND);
         final SimulatedCall call = start(0);
         scenario.pass(5 * SECOND);
-        require(call.end == ClientEnd.NOT_RUN, "a call waits for a worker that it cannot reach");
+        expect(call.end == ClientEnd.NOT_RUN, "a call waits for a worker that it cannot reach");
         scenario.pass(30 * SECOND);
-        require(call.begins == 0, "a refused call runs later");
+        expect(call.begins == 0, "a refused call runs later");
     }
 
     private void lateClient() {
@@ -278,12 +272,12 @@ final class OutageScenarios {
         reserve(4);
         change(FunctionAction.PUBLISH, "");
         change(FunctionAction.SET_ALIAS, "live");
-        require(runs(":live"), "the alias does not run");
+        expect(runs(":live"), "the alias does not run");
         scenario.pass(3 * SECOND);
         world.cluster.killLeader();
         scenario.pass(10 * SECOND);
-        require(runs(":1") && runs(":$LATEST"), "a warm version is refused under another name");
-        require(!runs(":2") && !runs(":other"), "an unknown version runs");
+        expect(runs(":1") && runs(":$LATEST"), "a warm version is refused under another name");
+        expect(!runs(":2") && !runs(":other"), "an unknown version runs");
         world.cluster.elect(0);
     }
 

@@ -1,5 +1,6 @@
 package io.berth.simulation;
 
+import static io.berth.simulation.LoadScene.expect;
 import static io.berth.simulation.model.VirtualTime.MS;
 import static io.berth.simulation.model.VirtualTime.SECOND;
 import static io.berth.wire.PayloadLimits.CHUNK;
@@ -8,7 +9,6 @@ import static io.berth.wire.PayloadLimits.WINDOW;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.simulation.model.CallBytes;
-import io.berth.simulation.model.CheckFailure;
 import io.berth.simulation.model.SimulatedCall;
 import io.berth.simulation.model.Transfer;
 import java.util.Map;
@@ -232,11 +232,5 @@ final class TransferScenarios {
         expect(
                 call.end == end && call.reason == reason,
                 call + " ends " + call.end + " " + call.reason);
-    }
-
-    private static void expect(final boolean holds, final String otherwise) {
-        if (!holds) {
-            throw new CheckFailure(otherwise);
-        }
     }
 }

@@ -453,9 +453,7 @@ class WorkerBookingsTest extends BookedSlot {
 
     private WorkerFixture.Slot reported() {
         worker.after(1);
-        worker.peers.onReportRequest(
-                worker.nowNs, worker.term, ++worker.egress, WorkerFixture.WORKER_ID, worker.epoch);
-        worker.poll();
+        worker.requestReport();
         return worker.chunks.get(worker.chunks.size() - 1).slots().get(0);
     }
 

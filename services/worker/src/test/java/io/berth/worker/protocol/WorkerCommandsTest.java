@@ -1,6 +1,5 @@
 package io.berth.worker.protocol;
 
-import static io.berth.worker.protocol.WorkerFixture.WORKER_ID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -122,9 +121,7 @@ class WorkerCommandsTest {
             worker.sandbox(i);
         }
         worker.run(3, 10);
-        worker.peers.onReportRequest(
-                worker.nowNs, worker.term, ++worker.egress, WORKER_ID, worker.epoch);
-        worker.poll();
+        worker.requestReport();
         assertEquals(
                 List.of(24, 24, 2), worker.chunks.stream().map(c -> c.slots().size()).toList());
         assertEquals(
@@ -140,9 +137,7 @@ class WorkerCommandsTest {
     void shouldSendNoEventBetweenTheChunksOfAReport() {
         final WorkerFixture worker = WorkerFixture.registered().sandbox(1);
         worker.balancerTakes = false;
-        worker.peers.onReportRequest(
-                worker.nowNs, worker.term, ++worker.egress, WORKER_ID, worker.epoch);
-        worker.poll();
+        worker.requestReport();
         worker.commandStart(2);
         worker.protocol.onSandboxStarted(worker.nowNs, 2);
         worker.poll();

@@ -271,6 +271,11 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
                 nowNs, term, ++egress, WORKER_ID, epoch, ++commands, sandboxId, 0, token);
     }
 
+    void requestReport() {
+        peers.onReportRequest(nowNs, term, ++egress, WORKER_ID, epoch);
+        poll();
+    }
+
     /** Commands and starts a sandbox. */
     WorkerFixture sandbox(final long sandboxId) {
         commandStart(sandboxId);

@@ -119,14 +119,7 @@ class WorkerRegistrationTest {
         worker.protocol.onConnected(worker.nowNs);
         worker.poll();
         final WorkerFixture.Hello former = worker.lastHello();
-        worker.peers.onHelloRejected(
-                worker.nowNs,
-                worker.term,
-                1,
-                former.nonceHigh(),
-                former.nonceLow(),
-                0,
-                RejectReason.INCARNATION_DEAD);
+        rejectHello(worker, worker.term, 0, RejectReason.INCARNATION_DEAD);
         worker.poll();
         assertTrue(worker.runtime.contains("stop 1"));
         worker.protocol.onSandboxStopped(worker.nowNs, 1);
@@ -194,14 +187,7 @@ class WorkerRegistrationTest {
         for (final String labels : settings.labelsWithRuntimes()) {
             final WorkerFixture.Hello hello = worker.lastHello();
             assertEquals(labels, hello.labels());
-            worker.peers.onHelloRejected(
-                    worker.nowNs,
-                    1,
-                    1,
-                    hello.nonceHigh(),
-                    hello.nonceLow(),
-                    MS,
-                    RejectReason.TOO_MANY_LABELS);
+            rejectHello(worker, 1, MS, RejectReason.TOO_MANY_LABELS);
             worker.after(1);
         }
         assertEquals("gpu", worker.lastHello().labels());
@@ -232,15 +218,7 @@ class WorkerRegistrationTest {
         final WorkerFixture worker = new WorkerFixture();
         worker.protocol.onConnected(worker.nowNs);
         worker.poll();
-        final WorkerFixture.Hello hello = worker.lastHello();
-        worker.peers.onHelloRejected(
-                worker.nowNs,
-                1,
-                1,
-                hello.nonceHigh(),
-                hello.nonceLow(),
-                700 * MS,
-                RejectReason.WORKER_ID_IN_USE);
+        rejectHello(worker, 1, 700 * MS, RejectReason.WORKER_ID_IN_USE);
         worker.after(699);
         assertEquals(1, worker.hellos.size());
         worker.after(1);
@@ -252,9 +230,7 @@ class WorkerRegistrationTest {
         final WorkerFixture worker = new WorkerFixture();
         worker.protocol.onConnected(worker.nowNs);
         worker.poll();
-        final WorkerFixture.Hello hello = worker.lastHello();
-        worker.peers.onHelloRejected(
-                worker.nowNs, 1, 1, hello.nonceHigh(), hello.nonceLow(), 0, RejectReason.MALFORMED);
+        rejectHello(worker, 1, 0, RejectReason.MALFORMED);
         assertEquals(HaltReason.REJECTED, worker.halted);
     }
 
@@ -380,5 +356,15 @@ class WorkerRegistrationTest {
     private static void tellUnknown(final WorkerFixture worker, final RejectReason reason) {
         worker.peers.onWorkerUnknown(
                 worker.nowNs, worker.term, ++worker.egress, WORKER_ID, worker.epoch, reason);
+    }
+
+    private static void rejectHello(
+            final WorkerFixture worker,
+            final long term,
+            final long retryAfterNs,
+            final RejectReason reason) {
+        final WorkerFixture.Hello hello = worker.lastHello();
+        worker.peers.onHelloRejected(
+                worker.nowNs, term, 1, hello.nonceHigh(), hello.nonceLow(), retryAfterNs, reason);
     }
 }

@@ -193,9 +193,7 @@ class WorkerRunsTest {
         assertEquals(result(10, RunEnd.TIMED_OUT), worker.lastReply());
         assertEquals(1, worker.protocol.stuckSandboxes());
         assertEquals(1, worker.protocol.sandboxes());
-        worker.peers.onReportRequest(
-                worker.nowNs, worker.term, ++worker.egress, WorkerFixture.WORKER_ID, worker.epoch);
-        worker.poll();
+        worker.requestReport();
         assertEquals(
                 new WorkerFixture.Slot(1, 10, 10, SandboxState.STUCK),
                 worker.chunks.get(0).slots().get(0));
