@@ -88,6 +88,10 @@ public final class OpenJars {
             for (int n = open.content.read(buffer); n >= 0; n = open.content.read(buffer)) {
                 out.write(buffer, 0, n);
             }
+        } catch (final IOException ex) {
+            // The partial copy would keep a full disk full.
+            Files.deleteIfExists(part);
+            throw new IOException("cannot write " + target + ": " + ex.getMessage(), ex);
         }
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
     }

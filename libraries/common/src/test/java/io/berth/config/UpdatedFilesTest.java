@@ -39,7 +39,9 @@ class UpdatedFilesTest {
         }
     }
 
-    /** Updates a jar that it has not used yet, and then uses it in each way. */
+    /**
+     * Updates a jar that it has not used yet, and then uses it in each way, once on a full disk.
+     */
     static final class Updated {
         public static void main(final String[] args) throws Exception {
             final Path jar = Path.of(args[0]);
@@ -51,7 +53,14 @@ class UpdatedFilesTest {
             try (InputStream in = ClassLoader.getSystemResourceAsStream("version")) {
                 System.out.println(new String(in.readAllBytes(), UTF_8));
             }
-            OpenJars.copy(jar, jar.resolveSibling("copy"));
+            final Path copy = jar.resolveSibling("copy");
+            Files.createSymbolicLink(jar.resolveSibling("copy.part"), Path.of("/dev/full"));
+            try {
+                OpenJars.copy(jar, copy);
+            } catch (final IOException full) {
+                System.out.println(full.getMessage().startsWith("cannot write " + copy));
+            }
+            OpenJars.copy(jar, copy);
             System.out.println(OpenJars.classPath(spare).replaceFirst(".*:", ""));
         }
     }
@@ -89,7 +98,7 @@ class UpdatedFilesTest {
                 run(File.pathSeparator + jar, Updated.class.getName(), jar.toString(), newName);
 
         final Path forChildren = jar.resolveSibling("spare/2-library-1.jar");
-        assertEquals(List.of("true", "false", "old", forChildren.toString()), printed);
+        assertEquals(List.of("true", "false", "old", "true", forChildren.toString()), printed);
         assertEquals(-1, Files.mismatch(original, forChildren));
         assertEquals(-1, Files.mismatch(original, directory.resolve("copy")));
     }
