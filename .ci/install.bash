@@ -9,7 +9,7 @@ declare -A package_of=(
   [black]=black [flake8]=flake8 [mypy]=mypy [shfmt]=shfmt [shellcheck]=shellcheck [adduser]=adduser [git]=git [pgrep]=procps
   [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip
   [buildah]=buildah [skopeo]=skopeo [umoci]=umoci ['docker-registry']=docker-registry [htpasswd]=apache2-utils [openssl]=openssl
-  ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils
+  ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils [mmdebstrap]=mmdebstrap
 )
 missing=()
 for program in "${!package_of[@]}"; do

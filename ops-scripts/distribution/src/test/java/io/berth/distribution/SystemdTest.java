@@ -33,7 +33,7 @@ class SystemdTest {
     }
 
     @Test
-    void shouldUpgradeFromTheLastReleaseEnforceLimitsAndReturnAfterAReboot() throws Exception {
+    void shouldUpgradeARootWorkerEnforceLimitsAndReturnAfterAReboot() throws Exception {
         try (DebianGuest guest =
                 new DebianGuest(
                         "upgrade",
