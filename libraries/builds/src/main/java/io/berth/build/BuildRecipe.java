@@ -3,6 +3,7 @@ package io.berth.build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** One way to build one piece of code. Creating a recipe runs nothing. */
 abstract class BuildRecipe {
@@ -19,6 +20,11 @@ abstract class BuildRecipe {
 
     /** Throws {@link BuildFailure} if a program is missing. It runs none. */
     abstract void check(Tools tools) throws IOException;
+
+    /** Returns what the user should know although the build can run. It runs no program. */
+    Optional<String> warning(final Tools tools) throws IOException {
+        return Optional.empty();
+    }
 
     /** Returns the directory that is built, which names the workspace. */
     Path directory() {

@@ -173,6 +173,11 @@ public final class Builder {
             return build.hasRun;
         }
 
+        /** Returns what the user should know although the build can run. */
+        public Optional<String> warning() throws IOException {
+            return recipe.warning(tools);
+        }
+
         /** Throws {@link BuildFailure} if a tool is missing. It runs no program. */
         public void check() throws IOException {
             recipe.check(tools);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A directory with a {@code pyproject.toml}, and the places from which it takes its packages. */
+/** The directory of a Python project, and the places from which uv takes its packages. */
 final class PythonProject {
     private static final String LOCK = "uv.lock";
     private static final String UV_SETTINGS = "uv.toml";
@@ -34,12 +34,13 @@ final class PythonProject {
     /** The {@code pyproject.toml} of the root and of each member, by their directories. */
     private final Map<Path, JsonNode> members = new LinkedHashMap<>();
 
-    private final JsonNode uvSettings;
+    /** The file from which uv reads its settings, or null if that names no index. */
+    final Path indexSettings;
 
     PythonProject(final Path directory, final SourceIndex index) throws IOException {
         this.directory = directory;
         top = rootOf(directory);
-        uvSettings = read(top.resolve(UV_SETTINGS));
+        indexSettings = indexSettingsOf(top);
         final JsonNode root = manifestOf(top);
         members.put(top, root);
         members.put(directory, manifestOf(directory));
@@ -60,6 +61,21 @@ final class PythonProject {
             up = up.getParent();
         }
         return up != null && isMember(manifestOf(up), up.relativize(directory)) ? up : directory;
+    }
+
+    /** As for uv, only the nearest settings count, and a {@code uv.toml} comes first. */
+    private static Path indexSettingsOf(final Path top) throws IOException {
+        for (final Path up : SourceIndex.upwards(top)) {
+            final boolean hasOwn = Files.isReadable(up.resolve(UV_SETTINGS));
+            final Path file = up.resolve(hasOwn ? UV_SETTINGS : Requirements.PROJECT_FILE);
+            if (Files.isReadable(file)) {
+                final JsonNode settings = hasOwn ? read(file) : read(file).at("/tool/uv");
+                if (hasOwn || !settings.isMissingNode()) {
+                    return namesAnIndex(settings) ? file : null;
+                }
+            }
+        }
+        return null;
     }
 
     private static boolean isWorkspace(final JsonNode manifest) {
@@ -108,7 +124,17 @@ final class PythonProject {
                 || Stream.of(top, directory)
                         .map(one -> members.get(one).at("/tool/uv"))
                         .anyMatch(uv -> !uv.path("sources").isEmpty() || namesAnIndex(uv))
-                || namesAnIndex(uvSettings);
+                || indexSettings != null;
+    }
+
+    /** Returns whether {@code tool.uv.sources} takes one of these packages from a named index. */
+    boolean pinsAnIndexFor(final Requirements needed) {
+        return Stream.of(top, directory)
+                .flatMap(one -> members.get(one).at("/tool/uv/sources").propertyStream())
+                .anyMatch(
+                        one ->
+                                needed.names(one.getKey())
+                                        && one.getValue().findValue("index") != null);
     }
 
     private static boolean namesAnIndex(final JsonNode settings) {

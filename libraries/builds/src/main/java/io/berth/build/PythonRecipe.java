@@ -25,7 +25,7 @@ final class PythonRecipe extends BuildRecipe {
     /** Null if the project lists nothing. */
     private final Requirements requirements;
 
-    /** Null unless a {@code pyproject.toml} lists packages to install. */
+    /** Null unless there are listed packages to install. */
     private final PythonProject project;
 
     private final List<String> missing;
@@ -57,8 +57,9 @@ final class PythonRecipe extends BuildRecipe {
                                 && !Files.exists(path.resolve(WSGI_HANDLER))
                         ? request.settings().option(BuildSettings.WSGI_APP, "")
                         : "";
-        if (installs() && requirements != null && requirements.isProject()) {
-            final Path directory = requirements.file().getParent();
+        if (installs() && requirements != null) {
+            final Path directory =
+                    requirements.isProject() ? requirements.file().getParent() : path;
             project =
                     index.remembered(
                             () -> new PythonProject(directory, index), "python", directory);
@@ -99,11 +100,35 @@ final class PythonRecipe extends BuildRecipe {
     @Override
     void check(final Tools tools) {
         if (installs()) {
-            PythonInstaller.check(tools, requirements, project);
+            PythonInstaller.check(tools, requirements, listingProject());
         }
         if (!wsgiApp.isEmpty()) {
             tools.require("npm", "install Node.js, whose npm then fetches " + WSGI);
         }
+    }
+
+    /** A list of requirements worked before Berth knew of uv's settings, so it is not refused. */
+    @Override
+    Optional<String> warning(final Tools tools) throws IOException {
+        if (project == null || requirements.isProject() || requirements.namesAnIndex()) {
+            return Optional.empty();
+        }
+        final String remedy =
+                project.pinsAnIndexFor(requirements)
+                        ? "it overrides tool.uv.sources: delete it"
+                        : project.indexSettings != null && tools.find("uv").isEmpty()
+                                ? "pip ignores " + project.indexSettings + ": install uv"
+                                : null;
+        return Optional.ofNullable(remedy)
+                .map(
+                        it ->
+                                "the packages in %s may come from the public index, because %s, or name the index in it"
+                                        .formatted(requirements.file(), it));
+    }
+
+    /** Returns null unless a {@code pyproject.toml} lists the packages. */
+    private PythonProject listingProject() {
+        return project != null && requirements.isProject() ? project : null;
     }
 
     @Override
@@ -112,8 +137,11 @@ final class PythonRecipe extends BuildRecipe {
         if (requirements != null) {
             roots.addAll(requirements.parts());
         }
-        if (project != null && project.needsUv()) {
+        if (listingProject() != null && project.needsUv()) {
             roots.addAll(project.roots());
+        }
+        if (project != null && project.indexSettings != null) {
+            roots.add(project.indexSettings);
         }
         return roots;
     }
@@ -194,7 +222,7 @@ final class PythonRecipe extends BuildRecipe {
                 && (String.join("\n", requirements.lines())
                                 .matches(
                                         "(?sm).*(^-e|^\\.|^[\\w.-]+/|^\\S+\\.(whl|gz|zip)$|file:|@\\s*\\.).*")
-                        || project != null && !project.localPackages().isEmpty()
+                        || listingProject() != null && !project.localPackages().isEmpty()
                         || SourceIndex.text(request.path().resolve("uv.lock"))
                                 .matches("(?s).*(directory|editable) = \"(?!\\.\").*"));
     }
@@ -220,7 +248,7 @@ final class PythonRecipe extends BuildRecipe {
                         new PythonInstaller(workspace, workspace.copyOf(request.path()), request)
                                 .install(
                                         requirements,
-                                        project,
+                                        listingProject(),
                                         wsgiApp.isEmpty() ? List.of() : List.of("werkzeug"),
                                         workspace.emptied(PACKAGES)));
         // A package that the project has copied must not be mixed with another version's files.

@@ -29,6 +29,8 @@ record Requirements(Path file, List<String> lines, Set<Path> parts) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*+(?![:+/])");
     private static final Pattern INCLUDE = Pattern.compile("(?:-r|--requirement)[\\s=]*(\\S+)");
+    private static final Pattern INDEX_OPTION =
+            Pattern.compile("(?m)^[ \\t]*+(-[if]|--(extra-)?index-url|--find-links)");
     private static final Pattern INSTALLED =
             Pattern.compile("(?:.*/)?([\\w.]+)-[^/]*\\.(?:dist|egg)-info/.*");
 
@@ -80,6 +82,16 @@ record Requirements(Path file, List<String> lines, Set<Path> parts) {
                 lines.add(line);
             }
         }
+    }
+
+    /** Returns whether an option in one of the files says where the packages come from. */
+    boolean namesAnIndex() throws IOException {
+        for (final Path part : parts) {
+            if (INDEX_OPTION.matcher(SourceIndex.text(part)).find()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isProject() {

@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -213,6 +215,44 @@ class PythonBuildsTest {
         final BuildRequest request = writeMember("{index = 'own'}", isLocked);
 
         assertEquals("private", project.run(project.build(request), "python3", "-S", "app.py"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "uv.toml, index, pyproject.toml, project.name = 'a';project.version = '1';project.dependencies = ['billing']",
+        "uv.toml, index, requirements.txt, billing",
+        "pyproject.toml, tool.uv.index, requirements.txt, billing"
+    })
+    void shouldUseTheIndexThatADirectoryAboveNamesOrWarnWithoutUv(
+            final String settings, final String table, final String list, final String text)
+            throws Exception {
+        project.write(
+                settings, "[[%s]]\nname = 'own'\nurl = '%s'".formatted(table, serveIndexes()));
+        project.write("api/" + list, text.replace(';', '\n'));
+        project.write("api/app.py", "import billing");
+        final BuildRequest request = project.request("api", "python3.13", "app.py");
+        if (list.endsWith(".txt")) {
+            assertHas(warningOf(request).orElseThrow(), "pip ignores", settings);
+        }
+
+        project.offer("uv");
+
+        assertEquals(Optional.empty(), warningOf(request));
+        assertEquals("private", project.run(project.build(request), "python3", "-S", "app.py"));
+    }
+
+    @Test
+    void shouldWarnOfAnExportedListThatHasLostItsIndex() throws Exception {
+        final BuildRequest request = writeMember("{index = 'own'}", false);
+        project.write("api/requirements.txt", "billing==1.0");
+        assertHas(warningOf(request).orElseThrow(), "public index", "overrides tool.uv.sources");
+
+        project.write("api/requirements.txt", "-i http://127.0.0.1/\nbilling==1.0");
+        assertEquals(Optional.empty(), warningOf(request));
+    }
+
+    private Optional<String> warningOf(final BuildRequest request) throws IOException {
+        return project.job(request).orElseThrow().warning();
     }
 
     @Test

@@ -86,6 +86,7 @@ public final class LocalBuilds {
             warnings.add(job.need() + ": if the code needs the build, omit --no-build");
             return Outcome.UNBUILT;
         }
+        job.warning().ifPresent(warnings::add);
         try {
             if (!mayRun && job.cached().isEmpty()) {
                 job.check();
