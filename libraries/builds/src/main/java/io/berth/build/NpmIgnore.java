@@ -11,11 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The files of a Node project that are not deployed, because {@code npm pack} omits them and {@code
@@ -27,10 +24,7 @@ import java.util.stream.Stream;
 public final class NpmIgnore {
     private static final Pattern CREDENTIALS =
             Pattern.compile("(?s)(.*/)?\\.(npmrc|yarnrc|yarnrc\\.yml)");
-    private static final Pattern ENV_FILE =
-            Pattern.compile("(?s)(.*/)?(\\.env\\.[^/]*|[^/]*\\.env)");
-    private static final Pattern CHOICE = Pattern.compile("(.*?)\\{([^{}]*,[^{}]*)}(.*)");
-    private static final int MAX_CHOICES = 256;
+    static final Pattern ENV_FILE = Pattern.compile("(?s)(.*/)?(\\.env\\.[^/]*|[^/]*\\.env)");
 
     /** How much is left out. Each includes those before it. */
     private enum Scope {
@@ -40,7 +34,7 @@ public final class NpmIgnore {
         IGNORED_FILES
     }
 
-    private record Rule(DockerIgnore pattern, boolean excludes, boolean isOnlyForEnvFiles) {}
+    private record Rule(IgnoreRule rule, boolean isOnlyForEnvFiles) {}
 
     private final Path root;
     private final Scope scope;
@@ -112,10 +106,10 @@ public final class NpmIgnore {
         boolean isIgnored = false;
         int start = 0;
         do {
-            final String relative = name.substring(start).toLowerCase(Locale.ROOT);
-            for (final Rule rule : rules.computeIfAbsent(name.substring(0, start), this::read)) {
-                if ((isEnvFile || !rule.isOnlyForEnvFiles) && rule.pattern.excludes(relative)) {
-                    isIgnored = rule.excludes;
+            final String relative = name.substring(start);
+            for (final Rule one : rules.computeIfAbsent(name.substring(0, start), this::read)) {
+                if ((isEnvFile || !one.isOnlyForEnvFiles) && one.rule.matches(relative)) {
+                    isIgnored = one.rule.excludes();
                 }
             }
             start = name.indexOf('/', start) + 1;
@@ -128,14 +122,17 @@ public final class NpmIgnore {
         final boolean hasOwn = Files.exists(directory.resolve(".npmignore"));
         final List<Rule> found = new ArrayList<>();
         try {
-            SourceIndex.text(directory.resolve(hasOwn ? ".npmignore" : ".gitignore"))
-                    .lines()
-                    .forEach(line -> add(found, line.strip(), true, !hasOwn));
+            IgnoreRule.in(directory.resolve(hasOwn ? ".npmignore" : ".gitignore"))
+                    .forEach(rule -> found.add(new Rule(rule, !hasOwn)));
             final JsonNode files = SourceIndex.readManifest(root).path("files");
             if (prefix.isEmpty() && files.isArray()) {
-                add(found, "**", true, true);
-                files.forEach(
-                        one -> add(found, one.asText().replaceFirst("^\\./", "/"), false, false));
+                IgnoreRule.of("**", true).forEach(rule -> found.add(new Rule(rule, true)));
+                files.valueStream()
+                        .flatMap(
+                                one ->
+                                        IgnoreRule.of(
+                                                one.asText().replaceFirst("^\\./", "/"), false))
+                        .forEach(rule -> found.add(new Rule(rule, false)));
             }
         } catch (final IOException unreadable) {
             throw new BadCode(
@@ -143,40 +140,6 @@ public final class NpmIgnore {
                             .formatted(directory, Errors.reason(unreadable)));
         }
         return found;
-    }
-
-    /** Translates a pattern in Git's syntax, which a leading {@code !} reverses. */
-    private static void add(
-            final List<Rule> rules,
-            final String line,
-            final boolean excludes,
-            final boolean isOnlyForEnvFiles) {
-        if (line.isEmpty() || line.startsWith("#")) {
-            return;
-        }
-        final boolean isReversed = line.startsWith("!");
-        final String written =
-                line.substring(isReversed ? 1 : 0).toLowerCase(Locale.ROOT).replace("[!", "[^");
-        for (final String glob : expanded(written).limit(MAX_CHOICES).toList()) {
-            final String start = glob.matches(".*/.+") ? "/" : "**/";
-            try {
-                rules.add(
-                        new Rule(
-                                new DockerIgnore(start + glob + (glob.endsWith("/") ? "**" : "")),
-                                excludes != isReversed,
-                                isOnlyForEnvFiles));
-            } catch (final BuildFailure invalid) {
-                // npm also ignores an invalid pattern.
-            }
-        }
-    }
-
-    private static Stream<String> expanded(final String glob) {
-        final Matcher choice = CHOICE.matcher(glob);
-        return choice.matches()
-                ? Stream.of(choice.group(2).split(",", -1))
-                        .flatMap(one -> expanded(choice.group(1) + one + choice.group(3)))
-                : Stream.of(glob);
     }
 
     /** Returns a text that is equal for equal rules in one directory. */

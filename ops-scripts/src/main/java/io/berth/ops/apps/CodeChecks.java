@@ -1,5 +1,6 @@
 package io.berth.ops.apps;
 
+import io.berth.build.IgnoredSecrets;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.code.FunctionRuntime;
@@ -64,6 +65,9 @@ final class CodeChecks {
                         "function %s may not start: no file in its code matches the handler %s"
                                 .formatted(function.name(), function.handler()));
             }
+        }
+        if (function.code() instanceof CodeSpec.Local local) {
+            IgnoredSecrets.warningOf(local.path(), names).ifPresent(warnings::add);
         }
         return warnings;
     }

@@ -287,4 +287,39 @@ class TemplateBuildsTest implements BuildProgress {
             assertTrue(unbuilt.names().contains("node_modules/inside/index.js"));
         }
     }
+
+    /** The sign ~ stands for the NUL bytes of a line that Windows PowerShell has appended. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                ".gitignore|.env|.env",
+                ".gitignore|*.pem,.env,!.env|id.pem",
+                ".gitignore|src/|",
+                "src/.gitignore|*.@(pem+log)|id.pem",
+                "src/.npmignore|app.js,*.pem|id.pem",
+                "src/.npmignore|*.pem|",
+                ".gitignore|logs,.~e~n~v~,~|.env"
+            })
+    void shouldWarnOfIgnoredSecretsThatAreDeployed(
+            final String ignoreFile, final String patterns, final String deployed)
+            throws IOException {
+        write(
+                "template.yaml",
+                SAM.substring(0, SAM.indexOf("    Metadata:"))
+                        .replace("., Handler: src/", "src, Handler: "));
+        write(ignoreFile, patterns.replace(',', '\n').replace('~', '\0').replace('+', '|'));
+        for (final String name : List.of("package.json", "app.js", ".env", "authority.pem")) {
+            write("src/" + name, "{}");
+        }
+        write("src/id.pem", "-----BEGIN PRIVATE KEY-----");
+
+        try (CodePacks packs =
+                new CodePacks(new BuildOptions(), new Output(System.out, System.err))) {
+            packs.pack(read());
+            assertEquals(
+                    deployed == null ? List.of() : List.of("an ignore file lists " + deployed),
+                    packs.warnings().stream().map(line -> line.split(", but ")[0]).toList());
+        }
+    }
 }
