@@ -14,7 +14,7 @@
 
   <properties>
     <!-- CI sets this after its first build, so that the archive and the package are built only once. -->
-    <berth.packed>false</berth.packed>
+    <skipPackages>false</skipPackages>
   </properties>
 
   <dependencies>
@@ -33,7 +33,7 @@
           <finalName>berth-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
-          <skipAssembly>${berth.packed}</skipAssembly>
+          <skipAssembly>${skipPackages}</skipAssembly>
           <tarLongFileMode>posix</tarLongFileMode>
         </configuration>
         <executions>
@@ -62,7 +62,7 @@
             <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <skip>${berth.packed}</skip>
+              <skip>${skipPackages}</skip>
             </configuration>
             <executions>
               <execution>
@@ -83,7 +83,7 @@
             <groupId>org.vafer</groupId><artifactId>jdeb</artifactId>
             <configuration>
               <deb>${berth.deb}</deb>
-              <skip>${berth.packed}</skip>
+              <skip>${skipPackages}</skip>
               <skipPOMs>false</skipPOMs>
               <attach>false</attach>
               <dataSet>
