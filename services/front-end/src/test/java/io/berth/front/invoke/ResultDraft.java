@@ -1,6 +1,7 @@
 package io.berth.front.invoke;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.berth.client.InvocationResult;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
