@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** A pattern of {@code .gitignore} or {@code .npmignore}, as npm understands it. */
 record IgnoreRule(DockerIgnore pattern, boolean excludes) {
     private static final Pattern CHOICE = Pattern.compile("(.*?)\\{([^{}]*,[^{}]*)}(.*)");
-    private static final Pattern ONE_OF = Pattern.compile("@\\(([^()]*\\|[^()]*)\\)");
+    private static final Pattern ONE_OF = Pattern.compile("@\\(([^()|]*\\|[^()]*)\\)");
     private static final int MAX_CHOICES = 256;
 
     /** Returns the rules of a file, which may be missing. The last one that matches decides. */
