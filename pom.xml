@@ -336,7 +336,7 @@
       </activation>
       <properties>
         <rocksdb.classifier>linux64</rocksdb.classifier>
-        <!-- A short-lived JVM spends a tenth of its CPU time on small pages. A host without huge pages needs no warning. -->
+        <!-- Huge pages save the test JVMs page faults. The second option silences the warning on a host that has none. -->
         <berth.huge.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</berth.huge.pages>
       </properties>
     </profile>

@@ -40,7 +40,7 @@ public final class IgnoredSecrets {
         }
         final String shown = String.join(", ", found.subList(0, Math.min(SHOWN, found.size())));
         return Optional.of(
-                "an ignore file lists %s%s, but the code includes that: move secrets out of %s"
+                "an ignore file lists %s%s, but such files are deployed: move secrets out of %s"
                         .formatted(shown, found.size() > SHOWN ? " and others" : "", root));
     }
 
@@ -59,7 +59,7 @@ public final class IgnoredSecrets {
                 && Files.isRegularFile(fileOf(name));
     }
 
-    /** A rule for all of the code, such as one for a build's output, says nothing of the file. */
+    /** A rule that ignores the whole code directory, such as a build's output, does not count. */
     private boolean isListed(final Path file) throws IOException {
         for (final Path directory : SourceIndex.upwards(file.getParent())) {
             final List<IgnoreRule> own = rulesIn(directory);

@@ -107,7 +107,7 @@ final class PythonRecipe extends BuildRecipe {
         }
     }
 
-    /** A list of requirements worked before Berth knew of uv's settings, so it is not refused. */
+    /** Only warns, because pip's own settings may name the right index. */
     @Override
     Optional<String> warning(final Tools tools) throws IOException {
         if (project == null || requirements.isProject() || requirements.namesAnIndex()) {
