@@ -171,10 +171,16 @@ final class StandardCases {
                         Scripts.WAIT_MS,
                         Scripts.WAIT_MS,
                         0);
-        warmUp(waiting, WAITING_CALLERS, 1);
+        // wrk abandons its last calls. While sandboxes still start, the front end would take these
+        // for timeouts, and reject calls of the next turn to relieve the overload.
+        final Load callers =
+                () ->
+                        Callers.start(List.of(waiting), WAITING_CALLERS, rounds.turnSeconds())
+                                .finish();
+        rounds.run("warm-up", callers);
         rounds.rate(
                 "50 callers, 100 ms of sleep",
-                rounds.inTurns("50 callers", load(waiting, WAITING_CALLERS), "ideal", () -> ideal),
+                rounds.inTurns("50 callers", callers, "ideal", () -> ideal),
                 0.9);
     }
 }
