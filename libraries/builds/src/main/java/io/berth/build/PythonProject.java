@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The directory of a Python project, and the places from which uv takes its packages. */
@@ -24,6 +26,8 @@ final class PythonProject {
             List.of("index", "index-url", "extra-index-url", "find-links");
     private static final List<String> INDEX_VARIABLES =
             List.of("INDEX_URL", "EXTRA_INDEX_URL", "FIND_LINKS", "INDEX", "DEFAULT_INDEX");
+    private static final Pattern SOURCE_WORDS =
+            Pattern.compile("index|find-links|sources|workspace");
     private static final TomlMapper TOML = new TomlMapper();
 
     final Path directory;
@@ -111,6 +115,33 @@ final class PythonProject {
             return TOML.readTree(SourceIndex.text(file));
         } catch (final JacksonException malformed) {
             return MissingNode.getInstance();
+        }
+    }
+
+    /** Refuses settings that seem to name a source but would be ignored as unreadable. */
+    void checkSettings() throws IOException {
+        for (final Path up : SourceIndex.upwards(directory)) {
+            for (final Path file :
+                    List.of(up.resolve(UV_SETTINGS), up.resolve(Requirements.PROJECT_FILE))) {
+                final String text = Files.isReadable(file) ? SourceIndex.text(file) : "";
+                if ((file.endsWith(UV_SETTINGS) || text.contains("tool.uv"))
+                        && SOURCE_WORDS.matcher(text).find()) {
+                    checkSyntax(file, text);
+                }
+            }
+        }
+    }
+
+    private static void checkSyntax(final Path file, final String text) throws IOException {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("\0")) {
+            throw new BuildFailure(file + " is in UTF-16, which uv cannot read: save it as UTF-8");
+        }
+        try {
+            TOML.readTree(text);
+        } catch (final JacksonException malformed) {
+            throw new BuildFailure(
+                    "%s is not valid TOML 1.0 near line %d, so its package sources are unknown: correct it"
+                            .formatted(file, malformed.getLocation().getLineNr()));
         }
     }
 

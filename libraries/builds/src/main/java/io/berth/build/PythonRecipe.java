@@ -98,7 +98,10 @@ final class PythonRecipe extends BuildRecipe {
     }
 
     @Override
-    void check(final Tools tools) {
+    void check(final Tools tools) throws IOException {
+        if (project != null && (requirements.isProject() || !requirements.namesAnIndex())) {
+            project.checkSettings();
+        }
         if (installs()) {
             PythonInstaller.check(tools, requirements, listingProject());
         }

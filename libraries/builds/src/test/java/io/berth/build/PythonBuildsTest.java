@@ -14,6 +14,7 @@ import io.berth.testing.Zip;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -239,6 +240,29 @@ class PythonBuildsTest {
 
         assertEquals(Optional.empty(), warningOf(request));
         assertEquals("private", project.run(project.build(request), "python3", "-S", "app.py"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "uv.toml|UTF-8|[[index]];url = http://127.0.0.1/|TOML 1.0 near line 2",
+                "pyproject.toml|UTF-8|[tool.uv.workspace];members = [api]|TOML 1.0 near line 2",
+                "uv.toml|UTF-16|index-url = \"http://127.0.0.1/\"|save it as UTF-8"
+            })
+    void shouldRefuseUnreadableSettingsThatNameASource(
+            final String name, final Charset charset, final String text, final String cause)
+            throws Exception {
+        final Path settings = project.offer("uv").write(name, "[tool.uv]\npackage = no");
+        project.write("api/requirements.txt", "pure");
+        project.write("api/app.py", "import pure");
+        final BuildRequest request = project.request("api", "python3.13", "app.py");
+        project.job(request).orElseThrow().check();
+
+        Files.writeString(settings, text.replace(';', '\n'), charset);
+
+        final Builder.Job job = project.job(request).orElseThrow();
+        assertHas(assertThrows(BuildFailure.class, job::check).getMessage(), name, cause);
     }
 
     @Test
