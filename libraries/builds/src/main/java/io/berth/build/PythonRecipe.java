@@ -99,7 +99,9 @@ final class PythonRecipe extends BuildRecipe {
 
     @Override
     void check(final Tools tools) throws IOException {
-        if (project != null && (requirements.isProject() || !requirements.namesAnIndex())) {
+        if (project != null
+                && (requirements.isProject()
+                        || tools.find("uv").isPresent() && !requirements.namesAnIndex())) {
             project.checkSettings();
         }
         if (installs()) {

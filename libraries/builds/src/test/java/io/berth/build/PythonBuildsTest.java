@@ -253,10 +253,15 @@ class PythonBuildsTest {
     void shouldRefuseUnreadableSettingsThatNameASource(
             final String name, final Charset charset, final String text, final String cause)
             throws Exception {
-        final Path settings = project.offer("uv").write(name, "[tool.uv]\npackage = no");
+        final Path settings = project.offer("pip3").write(name, "[tool.uv]\npackage = no");
         project.write("api/requirements.txt", "pure");
         project.write("api/app.py", "import pure");
         final BuildRequest request = project.request("api", "python3.13", "app.py");
+        final String harmless = Files.readString(settings);
+        Files.writeString(settings, text.replace(';', '\n'), charset);
+        // pip never reads these settings.
+        project.job(request).orElseThrow().check();
+        project.offer("uv").write(name, harmless);
         project.job(request).orElseThrow().check();
 
         Files.writeString(settings, text.replace(';', '\n'), charset);
