@@ -1,6 +1,7 @@
 package io.berth.build;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
@@ -38,13 +39,16 @@ final class PythonProject {
     /** The {@code pyproject.toml} of the root and of each member, by their directories. */
     private final Map<Path, JsonNode> members = new LinkedHashMap<>();
 
+    /** The files in which uv looks for its settings, up to the one that has them. */
+    private final List<Path> searched = new ArrayList<>();
+
     /** The file from which uv reads its settings, or null if that names no index. */
     final Path indexSettings;
 
     PythonProject(final Path directory, final SourceIndex index) throws IOException {
         this.directory = directory;
         top = rootOf(directory);
-        indexSettings = indexSettingsOf(top);
+        indexSettings = findIndexSettings();
         final JsonNode root = manifestOf(top);
         members.put(top, root);
         members.put(directory, manifestOf(directory));
@@ -58,21 +62,27 @@ final class PythonProject {
         }
     }
 
-    /** As for uv, only the nearest project above a directory can be its workspace. */
     private static Path rootOf(final Path directory) throws IOException {
+        final Path up = projectAbove(directory);
+        return up != null && isMember(manifestOf(up), up.relativize(directory)) ? up : directory;
+    }
+
+    /** As for uv, only the nearest project above a directory can be its workspace. */
+    private static Path projectAbove(final Path directory) throws IOException {
         Path up = isWorkspace(manifestOf(directory)) ? null : directory.getParent();
         while (up != null && !Files.isReadable(up.resolve(Requirements.PROJECT_FILE))) {
             up = up.getParent();
         }
-        return up != null && isMember(manifestOf(up), up.relativize(directory)) ? up : directory;
+        return up;
     }
 
     /** As for uv, only the nearest settings count, and a {@code uv.toml} comes first. */
-    private static Path indexSettingsOf(final Path top) throws IOException {
+    private Path findIndexSettings() throws IOException {
         for (final Path up : SourceIndex.upwards(top)) {
             final boolean hasOwn = Files.isReadable(up.resolve(UV_SETTINGS));
             final Path file = up.resolve(hasOwn ? UV_SETTINGS : Requirements.PROJECT_FILE);
             if (Files.isReadable(file)) {
+                searched.add(file);
                 final JsonNode settings = hasOwn ? read(file) : read(file).at("/tool/uv");
                 if (hasOwn || !settings.isMissingNode()) {
                     return namesAnIndex(settings) ? file : null;
@@ -120,14 +130,20 @@ final class PythonProject {
 
     /** Refuses settings that seem to name a source but would be ignored as unreadable. */
     void checkSettings() throws IOException {
-        for (final Path up : SourceIndex.upwards(directory)) {
-            for (final Path file :
-                    List.of(up.resolve(UV_SETTINGS), up.resolve(Requirements.PROJECT_FILE))) {
-                final String text = Files.isReadable(file) ? SourceIndex.text(file) : "";
-                if ((file.endsWith(UV_SETTINGS) || text.contains("tool.uv"))
-                        && SOURCE_WORDS.matcher(text).find()) {
-                    checkSyntax(file, text);
-                }
+        final List<Path> files = new ArrayList<>(searched);
+        files.add(directory.resolve(Requirements.PROJECT_FILE));
+        final Path above = projectAbove(directory);
+        if (above != null
+                && SourceIndex.upwards(directory).contains(above)
+                && SourceIndex.text(above.resolve(Requirements.PROJECT_FILE))
+                        .contains("workspace")) {
+            files.add(above.resolve(Requirements.PROJECT_FILE));
+        }
+        for (final Path file : files) {
+            final String text = Files.isReadable(file) ? SourceIndex.text(file) : "";
+            if ((file.endsWith(UV_SETTINGS) || text.contains("tool.uv"))
+                    && SOURCE_WORDS.matcher(text).find()) {
+                checkSyntax(file, text);
             }
         }
     }
@@ -139,9 +155,12 @@ final class PythonProject {
         try {
             TOML.readTree(text);
         } catch (final JacksonException malformed) {
+            // An exceeded limit, such as that on nesting, has no location.
+            final JsonLocation place = malformed.getLocation();
             throw new BuildFailure(
-                    "%s is not valid TOML 1.0 near line %d, so its package sources are unknown: correct it"
-                            .formatted(file, malformed.getLocation().getLineNr()));
+                    "%s is not valid TOML 1.0%s, so its package sources are unknown: correct it"
+                            .formatted(
+                                    file, place == null ? "" : " near line " + place.getLineNr()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.berth.build;
 
 import static io.berth.testing.Texts.assertHas;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -268,6 +269,26 @@ class PythonBuildsTest {
 
         final Builder.Job job = project.job(request).orElseThrow();
         assertHas(assertThrows(BuildFailure.class, job::check).getMessage(), name, cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uv.toml, true", "pyproject.toml, true", "uv.toml, false"})
+    void shouldRefuseOnlyTheUnreadableSettingsThatUvWouldUse(
+            final String name, final boolean isHidden) throws Exception {
+        final int depth = 1100;
+        project.offer("uv")
+                .write(name, "[tool.uv]\nindex = " + "[".repeat(depth) + "]".repeat(depth));
+        project.write(isHidden ? "api/uv.toml" : "api/notes.toml", "offline = true");
+        project.write("api/requirements.txt", "pure");
+        project.write("api/app.py", "import pure");
+        final Builder.Job job =
+                project.job(project.request("api", "python3.13", "app.py")).orElseThrow();
+
+        if (isHidden) {
+            assertDoesNotThrow(job::check);
+        } else {
+            assertHas(assertThrows(BuildFailure.class, job::check).getMessage(), name, "TOML 1.0");
+        }
     }
 
     @Test
