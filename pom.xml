@@ -104,7 +104,7 @@
     <!-- Tests that take long or need a quiet machine: only in profile long-tests. -->
     <excludedGroups>long</excludedGroups>
     <berth.long>long &amp; !release</berth.long>
-    <!-- Test JVMs of the modules whose fast tests judge no times; such a module sets forkCount to this. -->
+    <!-- Test JVMs of the modules whose fast tests tolerate a busy host; such a module sets forkCount to this. -->
     <berth.forks>2</berth.forks>
     <!-- The profile "coverage" sets this to its agent. -->
     <berth.agent/>

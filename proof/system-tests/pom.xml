@@ -10,6 +10,10 @@
   </parent>
   <artifactId>system-tests</artifactId>
 
+  <properties>
+    <forkCount>${berth.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.berth</groupId><artifactId>drills</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>lambda</artifactId><scope>test</scope></dependency>
