@@ -1,5 +1,7 @@
 package io.berth.wire;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.StringJoiner;
@@ -24,7 +26,7 @@ public final class TraceHeader {
     public static final int MAX_LENGTH = 512;
 
     private static final int MAX_FIELDS_LENGTH = MAX_LENGTH - 128;
-    private static final int USUAL_LENGTH = 112;
+
     private static final int MAX_CALLS = 32_767;
     private static final int MAX_COUNT = 0xFF;
     private static final int INT_DIGITS = 8;
@@ -33,6 +35,17 @@ public final class TraceHeader {
 
     private static final Pattern LINEAGE =
             Pattern.compile("Lineage=(\\d{1,5}):(\\p{XDigit}{8}):(\\d{1,3})");
+
+    /** The header of a first call. Every call without a trace gets one, so it is only filled in. */
+    private static final String FORM =
+            "Root=1-TTTTTTTT-RRRRRRRRRRRRRRRRRRRRRRRR;Parent=PPPPPPPPPPPPPPPP;Sampled=0;Lineage=1:MMMMMMMM:0";
+
+    private static final byte[] FIRST = FORM.getBytes(ISO_8859_1);
+    private static final int TIME_AT = FORM.indexOf("TT");
+    private static final int TRACE_AT = FORM.indexOf("RR");
+    private static final int PARENT_AT = FORM.indexOf("PP");
+    private static final int MARK_AT = FORM.indexOf("MM");
+    private static final byte[] DIGITS = "0123456789abcdef".getBytes(ISO_8859_1);
 
     private final String fields;
     private final int calls;
@@ -48,35 +61,31 @@ public final class TraceHeader {
 
     /** Returns the header of a new trace whose first call is to {@code NAME[:QUALIFIER]}. */
     public static String start(final String function) {
-        final StringBuilder text = appendRoot(new StringBuilder(USUAL_LENGTH));
-        appendParent(text.append(';')).append(";Sampled=0;Lineage=1:");
-        return appendHex(text, markOf(function), INT_DIGITS).append(":0").toString();
+        final Random random = ThreadLocalRandom.current();
+        final byte[] text = FIRST.clone();
+        putHex(text, TIME_AT, System.currentTimeMillis() / 1_000, INT_DIGITS);
+        putHex(text, TRACE_AT, random.nextInt(), INT_DIGITS);
+        putHex(text, TRACE_AT + INT_DIGITS, random.nextLong(), LONG_DIGITS);
+        putHex(text, PARENT_AT, random.nextLong(), LONG_DIGITS);
+        putHex(text, MARK_AT, markOf(function), INT_DIGITS);
+        return new String(text, ISO_8859_1);
     }
 
     /** Returns the field {@code Root} of a new trace. */
     public static String newRoot() {
-        return appendRoot(new StringBuilder()).toString();
+        return start("").substring(0, TRACE_AT + INT_DIGITS + LONG_DIGITS);
     }
 
-    private static StringBuilder appendRoot(final StringBuilder text) {
-        final Random random = ThreadLocalRandom.current();
-        appendHex(text.append("Root=1-"), System.currentTimeMillis() / 1_000, INT_DIGITS);
-        appendHex(text.append('-'), random.nextInt(), INT_DIGITS);
-        return appendHex(text, random.nextLong(), LONG_DIGITS);
+    private static String newParent() {
+        return "Parent=" + HEX.toHexDigits(ThreadLocalRandom.current().nextLong());
     }
 
-    private static StringBuilder appendParent(final StringBuilder text) {
-        return appendHex(
-                text.append("Parent="), ThreadLocalRandom.current().nextLong(), LONG_DIGITS);
-    }
-
-    /** Appends the lowest digits of the value. Unlike {@link HexFormat}, this allocates nothing. */
-    private static StringBuilder appendHex(
-            final StringBuilder text, final long value, final int digits) {
-        for (int digit = digits - 1; digit >= 0; digit--) {
-            text.append(HEX.toLowHexDigit((int) (value >>> 4 * digit)));
+    /** Writes the lowest digits of the value. */
+    private static void putHex(
+            final byte[] text, final int at, final long value, final int digits) {
+        for (int digit = 0; digit < digits; digit++) {
+            text[at + digits - 1 - digit] = DIGITS[(int) (value >>> 4 * digit) & 0xF];
         }
-        return text;
     }
 
     /**
@@ -108,7 +117,7 @@ public final class TraceHeader {
                 String.join(
                         ";",
                         root == null ? newRoot() : root,
-                        parent == null ? appendParent(new StringBuilder()) : parent,
+                        parent == null ? newParent() : parent,
                         sampled + others);
         return lineage == null || !lineage.matches()
                 ? new TraceHeader(fields, 0, 0, 0)

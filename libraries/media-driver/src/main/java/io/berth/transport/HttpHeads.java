@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
  * Builds the status line and headers of an HTTP message in a builder that each thread reuses, so
- * that only the resulting bytes are allocated. A thread can build one head at a time.
+ * that it need not grow for each message. A thread can build one head at a time.
  */
 public final class HttpHeads {
     private static final int KEPT_CAPACITY = 2 << 10;
@@ -26,14 +26,6 @@ public final class HttpHeads {
         if (lines.capacity() > KEPT_CAPACITY) {
             LINES.remove();
         }
-        final byte[] bytes = new byte[lines.length()];
-        for (int i = 0; i < bytes.length; i++) {
-            final char c = lines.charAt(i);
-            if (c > 0xFF) {
-                return lines.toString().getBytes(ISO_8859_1);
-            }
-            bytes[i] = (byte) c;
-        }
-        return bytes;
+        return lines.toString().getBytes(ISO_8859_1);
     }
 }
