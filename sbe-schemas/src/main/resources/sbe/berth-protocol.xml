@@ -305,7 +305,12 @@
       <field name="shortestRunUs" id="9" type="uint32" description="shortest duration in recent results"/>
       <field name="transitUs" id="10" type="uint32" description="mean time from a Run to its Result, without the duration"/>
       <field name="stalledUs" id="11" type="uint32" description="time since a call last began or ended, if any is running"/>
+      <field name="queues" id="12" type="BooleanType" sinceVersion="5" description="several of its calls may wait behind each slot's run (rule 65)"/>
     </group>
+  </sbe:message>
+  <sbe:message name="OwnWorker" id="11" sinceVersion="5" description="Names the worker in the client's process, which the balancer prefers for its calls (rule 71); not answered">
+    <field name="clientId" id="1" type="uint64" description="client id issued by the log"/>
+    <field name="workerId" id="2" type="uint64" description="worker id issued by the log"/>
   </sbe:message>
 
   <!-- balancer to client: 21 to 39 -->

@@ -603,6 +603,12 @@
       <field name="guestOverheadMb" id="3" type="int32" description="as in WorkerHello"/>
     </group>
   </sbe:message>
+  <sbe:message name="ClientWorkers" id="61" sinceVersion="5" description="What the records of clients lack: those that share a process with a worker">
+    <group name="records" id="1" dimensionType="groupSizeEncoding" description="as many as fit in 8 KiB">
+      <field name="recordIndex" id="2" type="int32" description="index of the client"/>
+      <field name="ownWorkerId" id="3" type="uint64" description="as in its newest OwnWorker"/>
+    </group>
+  </sbe:message>
   <sbe:message name="SnapshotEnd" id="99" description="Closes a snapshot; without it the snapshot is refused">
     <field name="records" id="1" type="uint64" description="records before this one"/>
     <field name="structuralDigest" id="2" type="uint64" description="over the state"/>

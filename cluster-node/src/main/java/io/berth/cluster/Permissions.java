@@ -37,6 +37,7 @@ import io.berth.schemas.protocol.ListInvocationsDecoder;
 import io.berth.schemas.protocol.ListTenantsDecoder;
 import io.berth.schemas.protocol.ListVersionsDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.OwnWorkerDecoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.QueryStatusDecoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -99,6 +100,7 @@ final class Permissions {
                     ClientGoodbyeDecoder.TEMPLATE_ID,
                     CancelDecoder.TEMPLATE_ID,
                     ReleaseDecoder.TEMPLATE_ID,
+                    OwnWorkerDecoder.TEMPLATE_ID,
                     HeldCallsDecoder.TEMPLATE_ID,
                     ListFunctionsDecoder.TEMPLATE_ID,
                     ListTenantsDecoder.TEMPLATE_ID,

@@ -7,6 +7,7 @@ import io.berth.placement.message.ClientRequests.ClientResync;
 import io.berth.placement.message.ClientRequests.ClientResyncRequest;
 import io.berth.placement.message.ClientRequests.HeldCalls;
 import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.ClientRequests.OwnWorker;
 import io.berth.placement.message.ClientRequests.Release;
 import io.berth.placement.message.ClientRequests.ResolveFunction;
 import io.berth.placement.message.IngressMessage;
@@ -29,6 +30,7 @@ import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.ClientResyncDecoder;
 import io.berth.schemas.protocol.HeldCallsDecoder;
 import io.berth.schemas.protocol.InvokeDecoder;
+import io.berth.schemas.protocol.OwnWorkerDecoder;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.ReleaseDecoder;
 import io.berth.schemas.protocol.ResolveFunctionDecoder;
@@ -101,6 +103,7 @@ final class RequestDecoder extends IngressDecoder {
             case BookingUseDecoder.TEMPLATE_ID -> read(of(useDecoder));
             case StartProblemDecoder.TEMPLATE_ID -> read(of(new StartProblemDecoder()));
             case HeldCallsDecoder.TEMPLATE_ID -> read(of(new HeldCallsDecoder()));
+            case OwnWorkerDecoder.TEMPLATE_ID -> read(of(new OwnWorkerDecoder()));
             case ResolveRouteDecoder.TEMPLATE_ID -> read(of(new ResolveRouteDecoder()));
             default -> null;
         };
@@ -138,6 +141,10 @@ final class RequestDecoder extends IngressDecoder {
 
     private HeldCalls read(final HeldCallsDecoder m) {
         return new HeldCalls(session, m.clientId(), toInt(m.calls()));
+    }
+
+    private OwnWorker read(final OwnWorkerDecoder m) {
+        return new OwnWorker(session, m.clientId(), m.workerId());
     }
 
     private ClientGoodbye read(final ClientGoodbyeDecoder m) {

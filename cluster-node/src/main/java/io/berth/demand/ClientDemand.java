@@ -1,5 +1,6 @@
 package io.berth.demand;
 
+import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.DemandDecoder;
 
 /** One client's latest report on one function. */
@@ -23,6 +24,11 @@ final class ClientDemand {
     long shortestRunNs;
     long transitNs;
     long stalledNs;
+
+    /**
+     * Whether its calls wait behind each slot's run, so that a slot never idles under a backlog.
+     */
+    boolean queues;
 
     /** When the client first reported a result. */
     long firstResultNs;
@@ -55,6 +61,7 @@ final class ClientDemand {
         meanRunNs = report.meanRunUs() * NS_PER_US;
         shortestRunNs = report.shortestRunUs() * NS_PER_US;
         transitNs = report.transitUs() * NS_PER_US;
+        queues = report.queues() == BooleanType.TRUE;
         stalledNs = running == 0 ? 0 : report.stalledUs() * NS_PER_US;
         recentShortestRunNs =
                 recentShortestRunNs == 0

@@ -172,7 +172,8 @@ public final class DemandBoard implements DemandView {
                                 SlotRule.cap(
                                         cost,
                                         cores,
-                                        functions.get(function, FunctionTable.TIMEOUT_NS)));
+                                        functions.get(function, FunctionTable.TIMEOUT_NS),
+                                        entry.sum(one -> one.queues ? 0 : 1) == 0));
         final double step =
                 isSynthetic || cpu.hasIdle() && SlotRule.mostlyWaits(client, cost)
                         ? wanted

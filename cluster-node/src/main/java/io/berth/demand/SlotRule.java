@@ -69,12 +69,13 @@ final class SlotRule {
     }
 
     /** Returns the slots that keep these cores busy. An unknown function may need a core each. */
-    static double cap(final CallCost cost, final double cores, final long timeoutNs) {
+    static double cap(
+            final CallCost cost, final double cores, final long timeoutNs, final boolean queues) {
         if (!cost.isKnown()) {
             return cores;
         }
         if (cost.runNs() < BRIEF_CALL_NS) {
-            return cores * BRIEF_SLOTS_PER_CORE;
+            return queues ? cores : cores * BRIEF_SLOTS_PER_CORE;
         }
         final double overcommit =
                 cost.runNs() < LONG_CALL_NS

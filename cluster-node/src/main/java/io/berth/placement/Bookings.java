@@ -187,7 +187,7 @@ public final class Bookings {
             // A new average run time changes when a sandbox is expected to become free.
             core.scheduler.mark(function);
             if (booking != NONE && isBooking(booking)) {
-                core.rebalancer.bookingRan(booking, worker);
+                core.rebalancer.bookingRan(booking, worker, use.runs);
                 renewIfDue(booking, function);
             }
         }

@@ -22,7 +22,7 @@ public final class ColdStarts {
         this.state = core.state;
         this.functions = state.functions;
         this.choice = new WorkerChoice(core);
-        this.waitingZones = new WaitingZones(core.state);
+        this.waitingZones = new WaitingZones(core);
     }
 
     void apply(final PolicySettings policy) {

@@ -169,7 +169,7 @@ final class Invocations {
         core.observer.placed(invocation);
         core.responses.placed(invocation);
         if (isHot && !table.isUncalled(invocation)) {
-            core.rebalancer.granted(function, worker, table.get(invocation, InvocationTable.ZONE));
+            core.rebalancer.granted(function, worker, core.places.of(invocation));
         }
     }
 

@@ -48,6 +48,7 @@ public final class PlacementCore {
     public final DeficitRoundRobin roundRobin;
     final CapacityQueue capacity;
     public final WarmPool warm;
+    public final Places places;
     final SandboxDemand demand;
     public final ClusterEpochs epochs;
     public final HelloValidator hellos;
@@ -82,6 +83,7 @@ public final class PlacementCore {
         recalls = new Recalls(this);
         roundRobin = new DeficitRoundRobin(this);
         capacity = new CapacityQueue(this);
+        places = new Places(this);
         warm = new WarmPool(this);
         demand = new SandboxDemand(this);
         scheduler = new QueueScheduler(this);

@@ -350,8 +350,7 @@ final class QueueScheduler {
         if (!core.limits.mayTakeSlot(function)) {
             return false;
         }
-        final int sandbox =
-                core.warm.take(function, invocations.get(invocation, InvocationTable.ZONE));
+        final int sandbox = core.warm.take(function, core.places.of(invocation));
         if (sandbox == NONE) {
             return false;
         }
@@ -486,7 +485,7 @@ final class QueueScheduler {
     }
 
     /** Returns a warm sandbox for a new call, or -1 if limits or earlier calls prevent that. */
-    int takeOnArrival(final int function, final Invoke request) {
+    int takeOnArrival(final int client, final int function, final Invoke request) {
         final int tenant = functions.get(function, FunctionTable.TENANT);
         final boolean isFree =
                 functions.get(function, FunctionTable.QUEUED) == 0
@@ -495,7 +494,8 @@ final class QueueScheduler {
                         && (core.capacity.mayTake(tenant)
                                 || core.warm.mayJoin(function)
                                 || core.shares.reusesFreely(function));
-        final int sandbox = isFree ? core.warm.take(function, request.zone) : NONE;
+        final int sandbox =
+                isFree ? core.warm.take(function, core.places.of(client, request.zone)) : NONE;
         if (sandbox != NONE
                 && !isPaid(sandbox)
                 && core.cpuGate.holdsArrival(

@@ -11,12 +11,12 @@ import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.StartCause;
-import io.berth.wire.CpuLoad;
 
 /**
  * Moves hot functions off overloaded or slow workers (rule 58). It starts a spare sandbox on a
  * worker with a free core, and ends a booking once an idle sandbox would be clearly faster. The
- * client's next request then gets that sandbox.
+ * client's next request then gets that sandbox. A busy booking also moves to the worker in its
+ * client's process, if that has CPU to spare (rule 71).
  */
 public final class Rebalancer {
     /** Minimum speed-up, in thousandths, that justifies a move. Prevents oscillation. */
@@ -34,8 +34,8 @@ public final class Rebalancer {
     /** Maximum number of surplus bookings revoked per worker report. */
     private static final int MAX_SURPLUS_ENDED = 8;
 
-    /** Calls with less CPU time gain too little from a move to pay for a start. */
-    private static final long BRIEF_CPU_NS = 1_000_000L;
+    /** A booking with fewer runs in one report gains too little to pay for a further sandbox. */
+    private static final int BUSY_RUNS = 20;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -59,7 +59,7 @@ public final class Rebalancer {
     }
 
     /** Considers moving or revoking a booking that has run calls since the last report. */
-    void bookingRan(final int booking, final int worker) {
+    void bookingRan(final int booking, final int worker, final long runs) {
         final int function = invocations.get(booking, InvocationTable.FUNCTION);
         if (core.loads.share(function) == 0
                 || !state.cpu.isKnown()
@@ -73,19 +73,54 @@ public final class Rebalancer {
             return;
         }
         final int slowdown = core.loads.slowdown(worker, core.loads.share(function));
-        if (hasMoved || !isWorthMoving(function, slowdown, ONE)) {
+        final int zone = core.places.of(booking);
+        if (hasMoved
+                || runs >= BUSY_RUNS && movesHome(booking, function, worker, zone)
+                || !isWorthMoving(function, slowdown, ONE)) {
             return;
         }
-        final int zone = invocations.get(booking, InvocationTable.ZONE);
         final int idle = core.warm.take(function, zone);
         if (idle != NONE
                 && isWorthMoving(function, slowdown, core.loads.slowdown(workerOf(idle)))
-                && mayMove(function, worker, workerOf(idle))) {
+                && mayMove(function, worker, workerOf(idle))
+                && !(worker == Places.workerIn(zone)
+                        && core.places.staysHome(function, zone, workerOf(idle)))) {
             hasMoved = true;
             core.invocations.revoke(booking);
         } else {
             startElsewhere(function, worker, zone, slowdown);
         }
+    }
+
+    /** Takes a step towards the client's own worker, and returns whether there was one. */
+    private boolean movesHome(
+            final int booking, final int function, final int worker, final int place) {
+        final int own = Places.workerIn(place);
+        if (own == NONE
+                || own == worker
+                || !(core.starts.choice.hasFreeCore(own) && core.loads.hasIdleCpu(own)
+                        || core.places.staysHome(function, place, worker))) {
+            return false;
+        }
+        final int idle = core.warm.take(function, place);
+        if (idle != NONE && workerOf(idle) == own) {
+            hasMoved = true;
+            core.invocations.revoke(booking);
+            return true;
+        }
+        if (!mayStart(function)
+                || core.starts.choice.choose(function, place) != own
+                || core.startFailures.isSuspectFor(function, own)) {
+            return false;
+        }
+        start(function, own);
+        return true;
+    }
+
+    private void start(final int function, final int worker) {
+        functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + START_PAUSE_NS);
+        core.scaleUp.take(function);
+        core.sandboxes.start(function, worker, StartCause.REBALANCE);
     }
 
     /** Considers starting a sandbox elsewhere after a hot function was placed on this worker. */
@@ -116,9 +151,7 @@ public final class Rebalancer {
             if (isWorthMoving(function, slowdown, there)
                     && mayMove(function, from, worker)
                     && !core.startFailures.isSuspectFor(function, worker)) {
-                functions.set(function, FunctionTable.MOVE_AT_NS, state.nowNs() + START_PAUSE_NS);
-                core.scaleUp.take(function);
-                core.sandboxes.start(function, worker, StartCause.REBALANCE);
+                start(function, worker);
             }
         } else if (zone > Limits.MAX_ZONE) {
             core.eviction.evictForFreeCore(function);
@@ -146,12 +179,8 @@ public final class Rebalancer {
 
     /** From level 4, brief calls leave only a saturated worker, and only for a clearly idle one. */
     private boolean mayMove(final int function, final int from, final int to) {
-        final long cpuNs =
-                (functions.get(function, FunctionTable.SOLO_RUN_NS) + CpuLoad.HANDOVER_NS)
-                        / ONE
-                        * core.loads.share(function);
         return !state.level.isAtLeast(FeatureLevel.DEMAND)
-                || cpuNs >= BRIEF_CPU_NS
+                || !core.loads.isBrief(function)
                 || !core.loads.hasIdleCpu(from)
                         && state.workers.get(to, WorkerTable.IDLE_CPU)
                                 >= Math.min(2 * ONE, state.workers.get(to, WorkerTable.CORES)) / 2;

@@ -222,7 +222,7 @@ public final class RequestHandler {
                     state.invocations.capacity());
         } else {
             // Fast path: use an idle sandbox if the limits allow it and no call is ahead.
-            final int sandbox = core.scheduler.takeOnArrival(function, request);
+            final int sandbox = core.scheduler.takeOnArrival(client, function, request);
             final Wait wait =
                     sandbox == NONE ? mayQueue(client, slot, function, request) : Wait.NOT;
             if (sandbox == NONE && wait == Wait.NOT) {
@@ -327,7 +327,7 @@ public final class RequestHandler {
             return waitAtQuota(client, slot, function, request);
         }
         if (core.shares.waitsForRoom(function)
-                || core.starts.tryStart(function, request.zone)
+                || core.starts.tryStart(function, core.places.of(client, request.zone))
                 || core.starts.choice.lacksOnlyStartSlot(function)) {
             return Wait.UNTIL_DEADLINE;
         }

@@ -134,9 +134,10 @@ final class StandingBookings {
             core.responses.decline(client, slot, RETRY_NS);
             return;
         }
-        final int sandbox = core.warm.take(function, request.zone);
+        final int place = core.places.of(client, request.zone);
+        final int sandbox = core.warm.take(function, place);
         if (sandbox == NONE) {
-            core.responses.decline(client, slot, start(function, request.zone) ? RETRY_NS : 0);
+            core.responses.decline(client, slot, start(function, place) ? RETRY_NS : 0);
         } else if (workers.get(workerOf(sandbox), WorkerTable.TAKES_BOOKINGS) == 0
                 || !leavesRoom(function, workerOf(sandbox), 1)) {
             core.responses.decline(client, slot, 0);
@@ -245,7 +246,7 @@ final class StandingBookings {
     void onRecall(final int booking) {
         final int function = invocations.get(booking, InvocationTable.FUNCTION);
         if (invocations.isLasting(booking) && state.pool.isEmpty(function)) {
-            start(function, invocations.get(booking, InvocationTable.ZONE));
+            start(function, core.places.of(booking));
         }
     }
 

@@ -3,7 +3,6 @@ package io.berth.placement;
 import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.state.IndexList;
-import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 
@@ -13,12 +12,14 @@ final class WaitingZones {
     static final int MAX_SKIPPED = 64;
 
     private final PlacementState state;
+    private final PlacementCore core;
     private int priority;
     private boolean isNewestFirst;
     private int invocation;
 
-    WaitingZones(final PlacementState state) {
-        this.state = state;
+    WaitingZones(final PlacementCore core) {
+        this.core = core;
+        state = core.state;
     }
 
     /** Moves to the first queued call for which no sandbox is expected yet. */
@@ -35,12 +36,12 @@ final class WaitingZones {
         }
     }
 
-    /** Returns the zone that the next call requests, or {@link Limits#ANY_ZONE}. */
+    /** Returns the {@link Places place} of the next call, or {@link Limits#ANY_ZONE}. */
     int next(final int function) {
         if (invocation == NONE) {
             return Limits.ANY_ZONE;
         }
-        final int zone = state.invocations.get(invocation, InvocationTable.ZONE);
+        final int zone = core.places.of(invocation);
         final IndexList queue = state.queues[priority];
         invocation = isNewestFirst ? queue.previous(invocation) : queue.next(invocation);
         settle(function);

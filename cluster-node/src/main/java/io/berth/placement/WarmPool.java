@@ -27,10 +27,11 @@ public final class WarmPool {
 
     /**
      * Returns the fullest shared sandbox with a free slot, else the most recently used idle one, or
-     * -1. Prefers the requested zone among the first {@value #MAX_COMPARED}. If the chosen worker
-     * has no free core, returns the least loaded of those sandboxes instead (rule 56).
+     * -1. Prefers the requested {@link Places place} among the first {@value #MAX_COMPARED}. If the
+     * chosen worker has no free core, returns the least loaded of those sandboxes instead (rule
+     * 56).
      */
-    int take(final int function, final int zone) {
+    int take(final int function, final int place) {
         final boolean isShared = state.functions.perSandbox(function) > 1;
         if (isShared && state.slots.isFull()) {
             return NONE;
@@ -41,20 +42,27 @@ public final class WarmPool {
             return NONE;
         }
         final IndexList list = fullest == NONE ? state.pool : state.busy;
-        final int inZone = zone > Limits.MAX_ZONE ? NONE : firstInZone(list, best, zone);
-        final int preferred = inZone == NONE ? best : inZone;
+        final int inPlace = place == Limits.ANY_ZONE ? NONE : firstIn(list, best, place);
+        final int preferred = inPlace == NONE ? best : inPlace;
         wasByLoad = false;
         if (CpuLoad.isFree(slowdownOf(preferred))) {
             return preferred;
         }
-        final int keptZone = inZone == NONE ? Limits.ANY_ZONE : zone;
-        final int lighter = leastLoaded(list, preferred, preferred, keptZone);
+        final int keptZone = inPlace == NONE ? Limits.ANY_ZONE : place;
+        final int from = place > Limits.MAX_ZONE ? best : preferred;
+        final int lighter = leastLoaded(list, from, preferred, keptZone);
         final int taken =
                 fullest == NONE
                         ? lighter
                         : leastLoaded(state.pool, state.pool.first(function), lighter, keptZone);
-        wasByLoad = taken != preferred;
-        return taken;
+        wasByLoad =
+                taken != preferred
+                        && !(inPlace != NONE
+                                && core.places.staysHome(
+                                        function,
+                                        place,
+                                        sandboxes.get(taken, SandboxTable.WORKER)));
+        return wasByLoad ? taken : preferred;
     }
 
     /** Returns whether CPU load made the last {@link #take} skip the preferred sandbox. */
@@ -62,10 +70,13 @@ public final class WarmPool {
         return wasByLoad;
     }
 
-    private int firstInZone(final IndexList list, final int from, final int zone) {
+    private int firstIn(final IndexList list, final int from, final int place) {
         int sandbox = from;
         for (int i = 0; i < MAX_COMPARED && isListed(sandbox); i++) {
-            if (isInZone(sandbox, zone) && mayServe(sandbox)) {
+            if ((isInZone(sandbox, place)
+                            || sandboxes.get(sandbox, SandboxTable.WORKER)
+                                    == Places.workerIn(place))
+                    && mayServe(sandbox)) {
                 return sandbox;
             }
             sandbox = list.next(sandbox);

@@ -64,17 +64,22 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         misses.forget();
     }
 
-    /** Returns a worker that fits, or -1. A zone above {@link Limits#MAX_ZONE} means any zone. */
-    int choose(final int forFunction, final int askedZone) {
+    /** Returns a worker that fits, or -1. It prefers the given {@link Places place}. */
+    int choose(final int forFunction, final int place) {
         seek(forFunction);
-        zone = askedZone;
+        zone = place;
         if (state.sandboxes.isFull() || capacity.mostFreeMb() < memoryMb || isKnownMiss(function)) {
             return NONE;
         }
         final int passes = core.startFailures.passes(function);
         for (pass = 0; pass < passes && isPassAllowed(); pass++) {
-            final int candidate = policy.choose(this, state.random);
-            final int worker = candidate >= 0 ? byLoad(state.candidates.get(candidate)) : NONE;
+            final int own = ownCandidate();
+            final int candidate = own >= 0 ? own : policy.choose(this, state.random);
+            final int lighter = candidate >= 0 ? byLoad(state.candidates.get(candidate)) : NONE;
+            final int worker =
+                    own >= 0 && core.places.staysHome(function, zone, lighter)
+                            ? state.candidates.get(own)
+                            : lighter;
             core.steps.takeNodes(capacity.takeVisited());
             if (worker != NONE) {
                 wasByLoad = worker != state.candidates.get(candidate);
@@ -88,6 +93,13 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
             misses.add(labels, memoryMb, state.cell.get(ClusterTable.EVACUATED_ZONES), capacity);
         }
         return NONE;
+    }
+
+    /** Returns the candidate that shares the client's process if the function fits there, or -1. */
+    private int ownCandidate() {
+        final int worker = Places.workerIn(zone);
+        final int candidate = worker == NONE ? NONE : state.candidates.placeOf(worker);
+        return candidate >= 0 && fits(candidate) ? candidate : NONE;
     }
 
     /** Returns another worker than this one that fits, preferably in its zone, or -1. */

@@ -25,6 +25,7 @@ public final class WorkerLoads {
     private static final int MAX_RECHARGED = 64;
 
     private static final int MAX_SPEED = 0xFFFF;
+    private static final long BRIEF_CPU_NS = 1_000_000L;
     private static final int MAX_SPEED_RATIO = 16 * ONE;
 
     private final PlacementCore core;
@@ -104,6 +105,14 @@ public final class WorkerLoads {
         return CpuLoad.hasIdleCpu(
                 workers.get(worker, WorkerTable.IDLE_CPU),
                 workers.get(worker, WorkerTable.AVAILABLE_CPU));
+    }
+
+    /** Whether a call is unmeasured, or computes too little to gain much from another worker. */
+    boolean isBrief(final int function) {
+        return (functions.get(function, FunctionTable.SOLO_RUN_NS) + CpuLoad.HANDOVER_NS)
+                        / ONE
+                        * share(function)
+                < BRIEF_CPU_NS;
     }
 
     int share(final int function) {

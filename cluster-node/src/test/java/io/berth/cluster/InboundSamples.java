@@ -29,6 +29,7 @@ import io.berth.schemas.protocol.ListTenantsEncoder;
 import io.berth.schemas.protocol.ListWorkersEncoder;
 import io.berth.schemas.protocol.MarkDigestEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.OwnWorkerEncoder;
 import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.QueryStatusEncoder;
 import io.berth.schemas.protocol.RefuseReason;
@@ -234,6 +235,14 @@ final class InboundSamples {
                                 .wrapAndApplyHeader(buffer(), 0, HEADER)
                                 .clientId(1)
                                 .calls(2)));
+        samples.put(
+                "ownWorker",
+                bytes(
+                        new OwnWorkerEncoder()
+                                .wrapAndApplyHeader(buffer(), 0, HEADER)
+                                .clientId(1)
+                                .workerId(2)));
+
         samples.put(
                 "setMaxPayload",
                 bytes(

@@ -94,4 +94,13 @@ class SlotRuleTest {
         assertFalse(SlotRule.gainsLittle(client, INFLATED));
         assertFalse(SlotRule.gainsLittle(client, CallCost.UNKNOWN));
     }
+
+    @ParameterizedTest
+    @CsvSource({"true, 200, 2", "false, 200, 8"})
+    void shouldGiveBriefCallsOneSlotForEachCoreIfTheyQueueBehindIt(
+            final boolean queues, final long runUs, final double slots) {
+        assertEquals(
+                slots,
+                SlotRule.cap(new CallCost(runUs * 1_000, runUs * 1_000), 2, 3_000 * MS, queues));
+    }
 }

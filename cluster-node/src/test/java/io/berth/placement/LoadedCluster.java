@@ -36,6 +36,9 @@ final class LoadedCluster {
     /** The zone of the workers that are added from now on. */
     int zone;
 
+    /** The address of the workers that are added from now on, if they do not have the usual one. */
+    String address;
+
     /** What a worker reports, in millicores. */
     static final class Host {
         int cores;
@@ -67,6 +70,10 @@ final class LoadedCluster {
     Cell.Worker worker(final String name, final int cores, final int memoryMb) {
         final Cell.Worker worker = cell.new Worker(name, 1);
         worker.zone = zone;
+
+        if (address != null) {
+            worker.endpoint = address + ":" + (4_000 + hosts.size());
+        }
         worker.hello(cell.newSession(), 1, memoryMb);
         worker.use();
         hosts.put(worker, new Host());

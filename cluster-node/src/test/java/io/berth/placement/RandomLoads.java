@@ -2,6 +2,7 @@ package io.berth.placement;
 
 import io.berth.placement.PlacementCommands.FunctionSettings;
 import io.berth.placement.message.ClientRequests.Invoke;
+import io.berth.placement.message.ClientRequests.OwnWorker;
 import io.berth.placement.message.IngressMessage;
 import io.berth.placement.message.LoadReport;
 import io.berth.placement.message.OperatorRequests.CreateFunction;
@@ -9,6 +10,7 @@ import io.berth.placement.message.WorkerRequests.WorkerEvents;
 import io.berth.placement.message.WorkerRequests.WorkerPulse;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
+import io.berth.placement.state.WorkerTable;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.wire.InvokeFlags;
 import java.lang.reflect.Proxy;
@@ -43,6 +45,19 @@ final class RandomLoads {
         if (message instanceof Invoke invoke && random.nextInt(4) > 0) {
             invoke.flags |= InvokeFlags.HOLDS_CALLS;
         }
+        if (message instanceof Invoke invoke && random.nextInt(8) == 0) {
+            final WorkerTable workers = machine.state().workers;
+            final int worker = random.nextInt(4);
+            machine.receive(
+                    nowNs,
+                    new OwnWorker(
+                            invoke.sessionId,
+                            invoke.clientId,
+                            worker < workers.highWater() && workers.isLive(worker)
+                                    ? machine.state().workerId(worker)
+                                    : random.nextLong()));
+        }
+
         if (message instanceof WorkerEvents events && random.nextInt(4) == 0) {
             final WorkerPulse pulse =
                     Messages.message(

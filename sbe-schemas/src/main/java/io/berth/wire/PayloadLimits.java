@@ -22,6 +22,9 @@ public final class PayloadLimits {
     /** The maximum size of a payload that may wait at its worker (rule 65). */
     public static final int PIPELINED = 8 << 10;
 
+    /** The most runs that may wait behind a booking's current run, from schema version 5. */
+    public static final int SUCCESSORS = 15;
+
     /** The flow control window: how far a sender may be ahead of its receiver. */
     public static final int WINDOW = 256 << 10;
 

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DowngradeTest {
-    private static final Path VERSION_2 = GoldenVectors.DIRECTORY.resolve("version-2");
 
     static Stream<StructureCheckTest.Case> everyMessage() {
         return GoldenVectorTest.everyMessageWithAVector();
@@ -24,27 +23,34 @@ class DowngradeTest {
     /** A message that has grown keeps its former vector, which released peers read and write. */
     @ParameterizedTest
     @MethodSource("everyMessage")
-    void shouldWriteExactlyTheBytesOfVersion2(final StructureCheckTest.Case any)
+    void shouldWriteExactlyTheBytesOfReleasedVersions(final StructureCheckTest.Case any)
             throws IOException {
+        assertBytesOf(2, any);
+        assertBytesOf(4, any);
+    }
+
+    private static void assertBytesOf(final int version, final StructureCheckTest.Case any)
+            throws IOException {
+        final Path directory = GoldenVectors.DIRECTORY.resolve("version-" + version);
         final Path newest =
                 GoldenVectors.file(GoldenVectors.DIRECTORY, any.schema(), any.message());
-        final Path former = GoldenVectors.file(VERSION_2, any.schema(), any.message());
+        final Path former = GoldenVectors.file(directory, any.schema(), any.message());
         final UnsafeBuffer unchanged = new UnsafeBuffer(GoldenVectors.bytes(newest));
         final byte[] expected;
         final Map<String, String> values = GoldenVectors.values(newest);
-        if (any.check().layout(any.message().id(), 2) == null) {
+        if (any.check().layout(any.message().id(), version) == null) {
             expected = new byte[0];
-        } else if (Downgrade.versionOf(unchanged) <= 2) {
+        } else if (Downgrade.versionOf(unchanged) <= version) {
             expected = unchanged.byteArray();
         } else {
-            assertTrue(Files.exists(former), "the vector of version 2 belongs in " + former);
+            assertTrue(Files.exists(former), "the former vector belongs in " + former);
             values.putAll(GoldenVectors.values(former));
             expected = GoldenVectors.bytes(former);
         }
         final byte[] message = GoldenVectors.encode(any.schema(), any.message(), values);
 
         final int length =
-                new Downgrade(any.check()).to(2, new UnsafeBuffer(message), message.length);
+                new Downgrade(any.check()).to(version, new UnsafeBuffer(message), message.length);
 
         assertArrayEquals(expected, Arrays.copyOf(message, length));
     }
@@ -54,7 +60,7 @@ class DowngradeTest {
     void shouldLeaveASoundMessageOrNoneForEachVersion(final StructureCheckTest.Case any)
             throws IOException {
         final Path file = GoldenVectors.file(GoldenVectors.DIRECTORY, any.schema(), any.message());
-        for (int version = 1; version <= 3; version++) {
+        for (int version = 1; version <= 4; version++) {
             final UnsafeBuffer message = new UnsafeBuffer(GoldenVectors.bytes(file));
 
             final int length = new Downgrade(any.check()).to(version, message, message.capacity());

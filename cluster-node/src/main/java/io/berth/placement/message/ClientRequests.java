@@ -188,6 +188,19 @@ public final class ClientRequests {
     /** One open request of a {@link ClientResync}. */
     public record ClientResyncRequest(int requestSlot, long sequence) {}
 
+    /** Names the worker that shares the client's process. */
+    public record OwnWorker(long sessionId, long clientId, long ownWorkerId)
+            implements IngressMessage {
+        @Override
+        public void apply(final long timestampNs, final LogEntries log) {
+            log.begin(284, timestampNs).add(sessionId).add(clientId).add(ownWorkerId);
+            final int client = log.core.clientSessions.current(sessionId, clientId);
+            if (client != NONE) {
+                log.core.places.setOwnWorker(client, ownWorkerId);
+            }
+        }
+    }
+
     /** Reports how many calls are waiting inside the client for one of its bookings. */
     public record HeldCalls(long sessionId, long clientId, int calls) implements IngressMessage {
         @Override

@@ -52,6 +52,11 @@ public final class Candidates {
         return behindStarts;
     }
 
+    /** Returns the worker's index among the candidates, or -1. */
+    public int placeOf(final int worker) {
+        return workers.get(worker, WorkerTable.CANDIDATE);
+    }
+
     public void add(final int worker) {
         cpu.count(worker, 1);
         if (size == members.length) {

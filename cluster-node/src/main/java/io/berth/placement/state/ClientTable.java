@@ -1,6 +1,7 @@
 package io.berth.placement.state;
 
 import io.berth.schemas.snapshot.BookingClientsEncoder;
+import io.berth.schemas.snapshot.ClientWorkersEncoder;
 import io.berth.schemas.snapshot.ClientsEncoder;
 
 /** Clients and their sessions. */
@@ -60,6 +61,13 @@ public final class ClientTable extends RecordTable {
 
     /** Cluster time until which {@link #HELD_CALLS} is shown, or 0 if there are none. */
     public static final LongColumn HELD_UNTIL_NS = ROW.word("heldUntilNs");
+
+    static {
+        ROW.sinceLevel(FeatureLevel.OWN_WORKERS, new ClientWorkersEncoder());
+    }
+
+    /** The ID of the worker in the client's process, or 0. That worker may be gone. */
+    public static final LongColumn OWN_WORKER_ID = ROW.word("ownWorkerId");
 
     ClientTable() {
         super(ROW);

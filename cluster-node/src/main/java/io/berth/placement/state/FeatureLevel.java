@@ -15,6 +15,9 @@ public final class FeatureLevel {
     /** The level from which the cluster has an outage policy and recognises mass silence. */
     public static final int OUTAGES = 4;
 
+    /** The level from which the balancer prefers the worker in a client's process. */
+    public static final int OWN_WORKERS = 5;
+
     /** The highest level that this release supports; new clusters start with it. */
     public static final int NEWEST = 5;
 

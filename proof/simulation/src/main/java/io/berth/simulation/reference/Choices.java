@@ -4,12 +4,13 @@ import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.simulation.reference.NaiveRecords.Box;
 import io.berth.simulation.reference.NaiveRecords.Function;
+import io.berth.simulation.reference.NaiveRecords.Invocation;
 import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Computes the sandboxes and workers among which rule 56 lets the state machine choose. */
+/** Computes the sandboxes and workers among which rules 56 and 71 let the state machine choose. */
 final class Choices {
     private static final int ANY_ZONE = 255;
 
@@ -19,6 +20,15 @@ final class Choices {
     Choices(final NaiveCluster cell) {
         this.cell = cell;
         load = cell.load;
+    }
+
+    /**
+     * Returns the worker in the process of the call's client, or null if there is none to prefer.
+     */
+    Worker ownWorker(final Invocation call) {
+        return call.zone != ANY_ZONE || call.client == null
+                ? null
+                : cell.workers.get(call.client.ownWorkerId);
     }
 
     // ---- warm sandboxes
@@ -43,8 +53,33 @@ final class Choices {
                 : Long.compare(other.sinceNs, one.sinceNs);
     }
 
+    /** Returns why the sandbox may not serve the call, or null if it may. */
+    String objection(final Box chosen, final Invocation call) {
+        final Worker own = ownWorker(call);
+        final List<Box> warm = candidates(chosen.function, ANY_ZONE, chosen);
+        final boolean hasShared = warm.stream().anyMatch(Box::hasRoom);
+        if (warm.stream().noneMatch(b -> b.worker == own && b.hasRoom() == hasShared)) {
+            return objection(chosen, call.zone);
+        }
+        if (load.isKnown() && !load.isClear) {
+            return null;
+        }
+        if (load.hasFreeCore(own)) {
+            return chosen.worker == own ? null : "the sandbox is not on the client's own worker";
+        }
+        return warm.stream()
+                                .anyMatch(
+                                        b ->
+                                                LoadRules.isClearlyLower(
+                                                        load.slowdown(b.worker),
+                                                        load.slowdown(chosen.worker)))
+                        && !load.hasFreeCore(chosen.worker)
+                ? "the sandbox is not the least loaded warm one"
+                : null;
+    }
+
     /** Returns why the sandbox may not serve a call for this zone, or null if it may. */
-    String objection(final Box chosen, final int zone) {
+    private String objection(final Box chosen, final int zone) {
         final Function function = chosen.function;
         if (NaiveState.count(function.boxes, SandboxState.IDLE) > NaiveState.FEW
                 || function.boxes.stream().filter(Box::hasRoom).count() > NaiveState.FEW) {
@@ -144,7 +179,7 @@ final class Choices {
         if (cell.policy.placement() != PlacementPolicy.LEAST_LOADED
                 || function.queues.stream()
                         .flatMap(List::stream)
-                        .anyMatch(one -> one.zone != ANY_ZONE)) {
+                        .anyMatch(one -> one.zone != ANY_ZONE || ownWorker(one) != null)) {
             return false;
         }
         final int mostMb = peers(chosen, function, false).mapToInt(Worker::freeMb).max().orElse(0);

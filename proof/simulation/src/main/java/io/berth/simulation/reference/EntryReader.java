@@ -288,6 +288,9 @@ final class EntryReader {
         } else if (client.sessionId == command.number("sessionId")) {
             switch (command.name()) {
                 case "heldCalls" -> {} // affects no decision
+
+                case "ownWorker" ->
+                        client.ownWorkerId = cell.level < 5 ? 0 : command.number("ownWorkerId");
                 case "clientGoodbye" -> cell.goodbye(client);
                 case "beginClientResync" ->
                         entry.stream()
@@ -459,7 +462,7 @@ final class EntryReader {
             if (one.name().equals("bookingRuns")) {
                 final Invocation booking = cell.used(worker, one);
                 if (booking != null && one.number("runs") > 0) {
-                    moves.bookingRan(booking);
+                    moves.bookingRan(booking, one.number("runs"));
                 }
             }
         }

@@ -60,7 +60,7 @@ final class GrantFollower {
         check(cell.isBelowLimits(function), "a grant exceeds a concurrency limit", slot);
         check(cell.warm(function).contains(box), "the granted sandbox is not warm", slot);
         if (isSettled) {
-            final String objection = choices.objection(box, invocation.zone);
+            final String objection = choices.objection(box, invocation);
             check(objection == null, objection, box.id);
             if (choices.isByLoad(box, invocation.zone)) {
                 cell.count.accept(LoadEvent.WARM_BY_LOAD);

@@ -50,6 +50,7 @@ public final class LoadRules {
     static final int SURPLUS_LOAD = 3_000;
     static final int SURPLUS_SHARES = 2;
     static final int MAX_SURPLUS = 8;
+    static final int BUSY_RUNS = 20;
 
     private LoadRules() {}
 

@@ -10,8 +10,10 @@ import io.berth.simulation.reference.NaiveRecords.Function;
 import io.berth.simulation.reference.NaiveRecords.Invocation;
 import io.berth.simulation.reference.NaiveRecords.Worker;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Checks rule 58: which bookings end because of load, and which starts may move a function. */
 final class MoveFollower {
@@ -22,6 +24,9 @@ final class MoveFollower {
 
     /** The functions that may move in this entry, with the slowdown on their current worker. */
     private final Map<Function, Long> slowed = new HashMap<>();
+
+    /** The functions that may move in this entry to the own worker of a client (rule 71). */
+    private final Map<Function, Set<Worker>> homes = new HashMap<>();
 
     private int moved;
     private int surplus;
@@ -38,6 +43,8 @@ final class MoveFollower {
 
     void beginEntry() {
         slowed.clear();
+
+        homes.clear();
         moved = 0;
         surplus = 0;
         isUnsure = false;
@@ -62,12 +69,22 @@ final class MoveFollower {
     // ---- bookings
 
     /** Checks whether a booking rightly ends or continues after its worker reported runs. */
-    void bookingRan(final Invocation booking) {
+    void bookingRan(final Invocation booking, final long runs) {
         final Function function = booking.function;
         if (booking.isToEnd() || function.share == 0) {
             return;
         }
         ranOn(function, booking.box.worker);
+
+        final Worker own = choices.ownWorker(booking);
+        if (own != null
+                && own != booking.box.worker
+                && runs >= LoadRules.BUSY_RUNS
+                && (!load.isClear
+                        || load.hasFreeCore(own)
+                                && LoadRules.hasIdleCpu(own.idle, own.available))) {
+            homes.computeIfAbsent(function, any -> new HashSet<>()).add(own);
+        }
         final boolean isRevoked = cell.hasOutput("revokeToken", "token", booking.token);
         if (booking.isChosen || !load.isClear) {
             isUnsure |= isRevoked;
@@ -75,7 +92,7 @@ final class MoveFollower {
         } else if (isRevoked) {
             checkEnd(booking);
             cell.revoke(booking);
-        } else if (!isUnsure && load.isKnown()) {
+        } else if (!isUnsure && load.isKnown() && own == null) {
             checkStays(booking);
         }
     }
@@ -84,7 +101,11 @@ final class MoveFollower {
         final int moreStarts =
                 cell.hasOutput("startSandbox", "functionId", booking.function.id) ? 1 : 0;
         final boolean hasBetter =
-                cell.warm(booking.function).stream().anyMatch(box -> isBetter(box, booking));
+                cell.warm(booking.function).stream()
+                        .anyMatch(
+                                box ->
+                                        isBetter(box, booking)
+                                                || isHome(booking.function, box.worker));
         if (surplus < LoadRules.MAX_SURPLUS && gate.isSurplus(booking, moreStarts)) {
             // If this may also be a move, it is unknown which of the two budgets was used.
             final boolean isSure = !hasBetter || moreStarts == 0;
@@ -131,6 +152,10 @@ final class MoveFollower {
                         && to.idle >= Math.min(CORE, to.cores / 2);
     }
 
+    private boolean isHome(final Function function, final Worker worker) {
+        return homes.getOrDefault(function, Set.of()).contains(worker);
+    }
+
     private boolean isBetter(final Box box, final Invocation booking) {
         return mayMove(booking.function, booking.box.worker, box.worker)
                 && isWorthMoving(
@@ -148,7 +173,8 @@ final class MoveFollower {
 
     /** Returns why a start on the worker cannot be a move, or null if it can. */
     String objection(final Function function, final Worker worker) {
-        if (!slowed.containsKey(function)) {
+        final boolean isHome = isHome(function, worker);
+        if (!isHome && !slowed.containsKey(function)) {
             return "the function is not hot on a slow worker";
         }
         if (NaiveState.count(function.boxes, SandboxState.STARTING) > 0) {
@@ -161,6 +187,7 @@ final class MoveFollower {
             return "the target worker is suspect";
         }
         return load.isClear
+                        && !isHome
                         && !(isWorthMoving(function, slowed.get(function), load.slowdown(worker))
                                 && load.hasUnclaimedCore(worker))
                 ? "the function gains too little on the target worker"

@@ -446,6 +446,7 @@ final class NaiveRecords {
         boolean isToBeSwept;
         boolean left;
         long graceEndsNs;
+        long ownWorkerId;
 
         Client(
                 final long id,
