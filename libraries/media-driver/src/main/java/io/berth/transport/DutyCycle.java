@@ -135,6 +135,11 @@ public final class DutyCycle {
         }
     }
 
+    /** Returns a rest for the driver that this cycle runs. */
+    public DriverRest newRest() {
+        return new DriverRest(sockets);
+    }
+
     /** Returns whether the calling thread is inside a turn. */
     public boolean isInTurn() {
         return lock.isHeldByCurrentThread();

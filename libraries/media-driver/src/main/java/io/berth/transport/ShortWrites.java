@@ -19,7 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * does not accept immediately go through the channel.
  */
 public final class ShortWrites {
-    static final int MAX_BYTES = 16 << 10;
+    /** The longest message that is written directly. */
+    public static final int MAX_BYTES = 128 << 10;
 
     private static final FastThreadLocal<UnsafeBuffer> SCRATCH =
             new FastThreadLocal<>() {

@@ -56,6 +56,9 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private long selections;
     private boolean hasNewSocket;
 
+    /** Whether the current turn is a borrowed one that no datagram has caused. */
+    private boolean isWithoutNews;
+
     private SocketWaiter(final Selector selector, final boolean tellsReadable) {
         this.selector = selector;
         this.tellsReadable = tellsReadable;
@@ -188,6 +191,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
 
     /** Replaces {@link #await} for a thread that watches the {@link #descriptor} itself. */
     void beginTurn(final boolean isReadable) {
+        isWithoutNews = !isReadable && muted.isEmpty();
         if (isReadable || !muted.isEmpty()) {
             unmuteIfDue();
             fruitless = false;
@@ -198,12 +202,18 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         }
     }
 
+    /** Whether the driver has nothing to read or to send in this turn. */
+    boolean isCalm() {
+        return isWithoutNews && !often && !blind && corked.isEmpty();
+    }
+
     /**
      * Ends a turn without work, after which the thread only watches the {@link #descriptor}.
      *
      * @return the time until the driver needs a turn, at most the given one.
      */
     long endTurn(final long mostNs) {
+        isWithoutNews = false;
         if (hasNewSocket) {
             hasNewSocket = false;
             selectNow(markReadable); // the JDK adds a socket to epoll only in a select
@@ -260,6 +270,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
 
     @Override
     public void worked() {
+        isWithoutNews = false;
         while (!bursts.isEmpty()) {
             bursts.remove().run();
         }
