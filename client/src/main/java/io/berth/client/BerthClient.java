@@ -60,6 +60,7 @@ public final class BerthClient implements AutoCloseable {
     private final ErrorHandler errorHandler;
     private final InvokeClient client;
     private final DutyCycle cycle;
+    private final boolean isLocal;
     private final Thread thread;
     private volatile boolean closing;
     private volatile boolean ready;
@@ -68,8 +69,9 @@ public final class BerthClient implements AutoCloseable {
 
     private BerthClient(final InvokeClientContext context) {
         errorHandler = context.errorHandler();
+        isLocal = context.localWorker() != null;
         client = InvokeClient.connect(context.clone().runsDriver(true).listener(new Listener()));
-        cycle = client.newDutyCycle();
+        cycle = client.dutyCycle();
         thread = new Thread(this::run, "berth-client");
         thread.setDaemon(true);
     }
@@ -347,9 +349,10 @@ public final class BerthClient implements AutoCloseable {
     private final class Turns implements DutyCycle.Duty {
         @Override
         public int doWork() {
-            int work = handOver.drain(taker, DRAIN_LIMIT);
+            final int taken = handOver.drain(taker, DRAIN_LIMIT);
             clearInterrupt();
-            work += client.doWork();
+            // A call to the worker in this process leaves nothing for a further turn.
+            final int work = client.doWork() + (isLocal && taken < DRAIN_LIMIT ? 0 : taken);
             ready = client.isReady();
             if (isLeaderSilent != client.isLeaderSilent()) {
                 isLeaderSilent = !isLeaderSilent;

@@ -1,20 +1,14 @@
 package io.berth.client;
 
 import io.aeron.Aeron;
-import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientCounters;
-import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.LeaderContact;
-import io.berth.client.protocol.Placement;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
-import io.berth.client.transport.PayloadConnections;
-import io.berth.client.transport.RunPublisher;
-import io.berth.client.transport.StreamPair;
 import io.berth.config.JdkAccess;
 import io.berth.transport.DutyCycle;
 import io.berth.wire.Qualifier;
@@ -65,19 +59,16 @@ public final class InvokeClient implements AutoCloseable {
     private final IdleStrategy idle;
     private final Aeron aeron;
     private final BalancerSession link;
-    private final PayloadConnections connections;
-    private final PayloadConnections bulk;
+    private final ClientTransport transport;
+    private final DutyCycle cycle;
     private final GuardedListener listener;
-    private final RunPublisher runs;
+
     private final ClientProtocol protocol;
     private final SilenceWatch silence;
     private long nowNs;
     private boolean wasPressed;
     private long pressedSinceNs;
     private long callersLongestNs;
-
-    /** A message was offered since the media driver was last woken. */
-    private boolean hasOffered;
 
     private boolean working;
     private boolean closeAsked;
@@ -88,8 +79,10 @@ public final class InvokeClient implements AutoCloseable {
         listener = new GuardedListener(ctx.listener(), ctx.errorHandler());
         nowNs = clock.nanoTime();
         silence = new SilenceWatch(ctx);
-        protocol = new ClientProtocol(ctx.settings(), new Output(), ctx.entropy());
+        transport = new ClientTransport(ctx, listener, silence, () -> nowNs);
+        protocol = new ClientProtocol(ctx.settings(), transport, ctx.entropy());
         driver = driver();
+        cycle = driver.newDutyCycle();
         idle = driver.newPeersStrategy(this::longestWaitNs);
         aeron = driver.aeron();
         try {
@@ -104,9 +97,8 @@ public final class InvokeClient implements AutoCloseable {
                                             .pausesNs(ctx.pausesNs())
                                             .errorHandler(ctx.errorHandler()),
                                     new LinkHandler());
-            connections = connections(StreamPair.SMALL);
-            bulk = connections(StreamPair.BULK);
-            runs = new RunPublisher(connections::offer);
+            transport.open(aeron, link, protocol, cycle);
+
         } catch (final RuntimeException ex) {
             driver.close();
             throw ex;
@@ -117,16 +109,6 @@ public final class InvokeClient implements AutoCloseable {
     public static InvokeClient connect(final InvokeClientContext context) {
         JdkAccess.require();
         return new InvokeClient(context);
-    }
-
-    private PayloadConnections connections(final StreamPair pair) {
-        return new PayloadConnections(
-                aeron,
-                pair,
-                (buffer, offset, length, header) ->
-                        protocol.onWorkerMessage(nowNs, buffer, offset, length),
-                ctx.maxWorkerConnections(),
-                ctx.workerIdleCloseNs());
     }
 
     private ClientDriver driver() {
@@ -183,8 +165,8 @@ public final class InvokeClient implements AutoCloseable {
         working = true;
         try {
             final int work = work();
-            if (hasOffered || !driver.isRunByPeer() && (work > 0 || isPressed())) {
-                hasOffered = false;
+            if (transport.hasOffered || !driver.isRunByPeer() && (work > 0 || isPressed())) {
+                transport.hasOffered = false;
                 return work + driver.wakeDriver();
             }
             return work;
@@ -228,8 +210,8 @@ public final class InvokeClient implements AutoCloseable {
         return true;
     }
 
-    DutyCycle newDutyCycle() {
-        return driver.newDutyCycle();
+    DutyCycle dutyCycle() {
+        return cycle;
     }
 
     /**
@@ -296,11 +278,20 @@ public final class InvokeClient implements AutoCloseable {
     }
 
     private int receiveOnce() {
-        hasOffered &= !driver.isRunByPeer();
-        final int driversWork = driver.runDriver();
         nowNs = clock.nanoTime();
-        final int work = driversWork + link.poll(nowNs);
-        return aeron.isClosed() ? work : work + connections.poll(nowNs) + bulk.poll(nowNs);
+        if (transport.rest.mayContinue(nowNs) && link.isSettled()) {
+            return transport.pollLocal();
+        }
+        transport.hasOffered &= !driver.isRunByPeer();
+        int work = driver.runDriver();
+        nowNs = clock.nanoTime();
+        work += link.poll(nowNs);
+        if (aeron.isClosed()) {
+            return work;
+        }
+        work += transport.poll();
+        transport.rest.ran(nowNs, work + (transport.hasOffered ? 1 : 0));
+        return work + transport.pollLocal();
     }
 
     /** Whether the cluster has accepted this client on the current session. */
@@ -359,7 +350,7 @@ public final class InvokeClient implements AutoCloseable {
 
     /** Returns the number of malformed messages from the cluster and workers that were dropped. */
     public long malformed() {
-        return link.malformed() + protocol.malformed() + connections.tooLong() + bulk.tooLong();
+        return link.malformed() + protocol.malformed() + transport.tooLong();
     }
 
     /** Returns the number of exceptions that the listener has thrown. */
@@ -406,7 +397,7 @@ public final class InvokeClient implements AutoCloseable {
             Thread.onSpinWait();
             nowNs = clock.nanoTime();
         }
-        CloseHelper.quietCloseAll(connections, bulk, link, driver);
+        CloseHelper.quietCloseAll(transport, link, driver);
     }
 
     /**
@@ -472,111 +463,6 @@ public final class InvokeClient implements AutoCloseable {
                 final int length) {
             heard();
             protocol.onBalancerMessage(timeNs, buffer, offset);
-        }
-    }
-
-    private final class Output implements ClientOutput {
-        @Override
-        public boolean sendToBalancer(
-                final DirectBuffer message, final int length, final boolean isQuestion) {
-            hasOffered = true;
-            final boolean sent = link.offer(message, 0, length);
-            if (isQuestion && (sent || ctx.settings().standingBookings())) {
-                silence.asked(nowNs);
-            }
-            return sent;
-        }
-
-        @Override
-        public boolean sendRun(final Placement placement, final Object attachment) {
-            final PayloadSource payload = (PayloadSource) attachment;
-            listener.onPayloadLeaves(payload, placement);
-            hasOffered = true;
-            return runs.run(
-                    nowNs,
-                    placement,
-                    payload.payloadBuffer(),
-                    payload.payloadOffset(),
-                    payload.payloadLength());
-        }
-
-        @Override
-        public int versionOf(final Placement placement) {
-            return connections.versionOf(nowNs, placement);
-        }
-
-        @Override
-        public boolean sendOpenRun(
-                final Placement placement,
-                final Object attachment,
-                final InvokeRequest request,
-                final long payloadId) {
-            final PayloadSource payload = (PayloadSource) attachment;
-            listener.onPayloadLeaves(payload, placement);
-            hasOffered = true;
-            return runs.openRun(
-                    nowNs,
-                    placement,
-                    request,
-                    payloadId,
-                    payload.payloadBuffer(),
-                    payload.payloadOffset());
-        }
-
-        @Override
-        public boolean hasBulkRoom(final Placement placement) {
-            return bulk.hasRoom(nowNs, placement);
-        }
-
-        @Override
-        public boolean sendBulk(final Placement to, final DirectBuffer message, final int length) {
-            hasOffered = true;
-            return bulk.offer(nowNs, to.endpoint, to.incarnation, message, length);
-        }
-
-        @Override
-        public void viewPayload(final Object attachment, final DirectBuffer view) {
-            final PayloadSource payload = (PayloadSource) attachment;
-            view.wrap(payload.payloadBuffer(), payload.payloadOffset(), payload.payloadAvailable());
-        }
-
-        @Override
-        public void resultBegins(
-                final Object attachment, final String contentType, final int version) {
-            listener.onResultBegins((PayloadSource) attachment, contentType, version);
-        }
-
-        @Override
-        public void resultPart(
-                final Object attachment, final DirectBuffer part, final int at, final int length) {
-            listener.onResultPart((PayloadSource) attachment, part, at, length);
-        }
-
-        @Override
-        public int resultUnread(final Object attachment) {
-            return listener.resultUnread((PayloadSource) attachment);
-        }
-
-        @Override
-        public boolean sendResultAck(final Placement placement) {
-            hasOffered = true;
-            return runs.resultAck(nowNs, placement);
-        }
-
-        @Override
-        public void invocationKnown(
-                final long callId, final Object attachment, final long invocationId) {
-            listener.onInvocationKnown(callId, (PayloadSource) attachment, invocationId);
-        }
-
-        @Override
-        public boolean isAbandoned(final Object attachment) {
-            return ((PayloadSource) attachment).isAbandoned();
-        }
-
-        @Override
-        public void callEnded(final CallOutcome outcome) {
-            listener.onCallEnded(outcome);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.berth.client.protocol.ClientSettings;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.KeyFinder;
+import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.Login;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
@@ -49,6 +50,7 @@ public final class InvokeClientContext implements Cloneable {
     private long silenceLimitNs = TimeUnit.SECONDS.toNanos(5);
     private long pausesNs;
     private BalancerSession.Factory links = ClusterLink::new;
+    private LocalWorker localWorker;
 
     /** Validates the settings and fills in defaults. Throws IllegalArgumentException if invalid. */
     public InvokeClientContext conclude() {
@@ -293,5 +295,19 @@ public final class InvokeClientContext implements Cloneable {
 
     BalancerSession.Factory links() {
         return links;
+    }
+
+    /**
+     * Sets the worker in this process, or null. That worker borrows large payloads, so each must be
+     * complete when its call starts, and must never change. This method is internal, and may change
+     * in any release.
+     */
+    public InvokeClientContext localWorker(final LocalWorker worker) {
+        localWorker = worker;
+        return this;
+    }
+
+    LocalWorker localWorker() {
+        return localWorker;
     }
 }

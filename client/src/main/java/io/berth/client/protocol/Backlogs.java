@@ -46,6 +46,8 @@ final class Backlogs {
         core.reports.soon(nowNs, line);
         if (isAboveLimit) {
             trimSoon(line);
+        } else {
+            core.pipelines.onHeld(nowNs, line);
         }
         return true;
     }

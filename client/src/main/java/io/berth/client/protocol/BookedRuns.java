@@ -83,10 +83,12 @@ final class BookedRuns {
 
     /** Reuses or releases a booking whose run has finished. The caller is notified afterwards. */
     void onResult(final long nowNs, final RequestSlot slot, final long runNs) {
-        if (slot.successor != null) {
+        if (slot.hasSuccessors()) {
             core.pipelines.promote(nowNs, slot, runNs);
             if (!keepsAnotherWaiting(nowNs, slot.line) && !slot.line.window.hasSurplus(nowNs)) {
-                core.pipelines.fill(nowNs, slot, runNs);
+                core.pipelines.onResult(nowNs, slot, runNs);
+            } else {
+                core.pipelines.unlist(slot);
             }
         } else if (slot.loggedEnd == null && slot.call.cancelRequested && slot.cancelsSent == 0) {
             sender.cancelOpen(nowNs, slot);
@@ -98,7 +100,7 @@ final class BookedRuns {
             sender.cancelOpen(nowNs, slot);
         } else {
             next(nowNs, slot);
-            core.pipelines.fill(nowNs, slot, runNs);
+            core.pipelines.onResult(nowNs, slot, runNs);
         }
     }
 
@@ -201,8 +203,7 @@ final class BookedRuns {
         }
         core.calls.move(call, Call.State.IN_SLOT);
         final Placement placement = slot.placement;
-        placement.sequence += slot.skipsRun ? 2 : 1;
-        slot.skipsRun = false;
+        placement.sequence = Math.max(placement.sequence, slot.lastSuccessorRun) + 1;
         slot.call = call;
         slot.enter(Phase.PLACED);
         slot.payloadLeft = false;
@@ -271,7 +272,7 @@ final class BookedRuns {
             return;
         }
         slot.line.noSuccessorBeforeNs = nowNs + Pipelines.PAUSE_NS;
-        core.pipelines.takeBack(slot);
+        core.pipelines.takeBackAfter(slot, message.sequence() - 1);
         final Call call = slot.call;
         if (message.sequence() > slot.placement.sequence || call.cancelRequested) {
             // A Cancel may have waited for the successor. The end of the booking tells its outcome.

@@ -1,6 +1,7 @@
 package io.berth.client.protocol;
 
 import io.berth.wire.CpuLoad;
+import java.util.ArrayDeque;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -126,6 +127,18 @@ final class BookingPool {
 
         long noSuccessorBeforeNs = Long.MIN_VALUE;
 
+        /** The moving average of the durations of runs under a backlog. */
+        long meanRunNs;
+
+        /**
+         * The bookings that have run brief calls, in the order in which they are offered
+         * successors.
+         */
+        final ArrayDeque<RequestSlot> briefSlots = new ArrayDeque<>(0);
+
+        /** Whether several calls like the latest one could wait behind a slot's run. */
+        boolean mayQueue;
+
         /** The CPU that one call needs, in millicores, as last reported. */
         int cpuShare;
 
@@ -133,6 +146,7 @@ final class BookingPool {
         long bookedNs = Long.MIN_VALUE;
 
         private RequestSlot lastUsed;
+        private int ownIdle;
         private boolean isHot;
         long calledNs = Alarm.NEVER;
 
@@ -344,26 +358,37 @@ final class BookingPool {
             lastUsed = slot;
             idle++;
             window.idle++;
+            ownIdle += slot.isOwn ? 1 : 0;
         }
 
         /**
-         * Returns the most recently used idle booking if its worker has a free core, else the
-         * booking on the least loaded worker (rule 56), or null if none is idle.
+         * Returns the most recently used idle booking, preferably on the worker in this process, if
+         * its worker has a free core, else the booking on the least loaded worker (rule 56), or
+         * null if none is idle.
          */
         RequestSlot bestIdle() {
-            RequestSlot best = lastUsed;
+            RequestSlot best = preferredIdle();
             int lowest = best == null ? 0 : best.load.slowdown();
-            RequestSlot other = best;
-            for (int i = 1;
-                    i < MAX_COMPARED && !CpuLoad.isFree(lowest) && other.usedBefore != null;
-                    i++) {
-                other = other.usedBefore;
+            RequestSlot other = lastUsed;
+            for (int i = 0; i < MAX_COMPARED && !CpuLoad.isFree(lowest) && other != null; i++) {
                 if (CpuLoad.isClearlyLower(other.load.slowdown(), lowest)) {
                     best = other;
                     lowest = other.load.slowdown();
                 }
+                other = other.usedBefore;
             }
             return best;
+        }
+
+        private RequestSlot preferredIdle() {
+            RequestSlot slot = lastUsed;
+            for (int i = 0; i < MAX_COMPARED && slot != null && ownIdle > 0; i++) {
+                if (slot.isOwn) {
+                    return slot;
+                }
+                slot = slot.usedBefore;
+            }
+            return lastUsed;
         }
 
         void removeIdle(final RequestSlot slot) {
@@ -379,6 +404,7 @@ final class BookingPool {
             slot.usedBefore = null;
             idle--;
             window.idle--;
+            ownIdle -= slot.isOwn ? 1 : 0;
         }
     }
 }

@@ -45,6 +45,10 @@ final class Call {
     long deadlineAtNs;
     long beginByNs;
     long readyNs;
+
+    /** When the call was sent as a successor. */
+    long pipelinedNs;
+
     boolean resolvedAgain;
     boolean cancelRequested;
 

@@ -89,10 +89,7 @@ final class CallQueue {
     /** Finishes every open call, because the client is closing. */
     void endAll(final long nowNs) {
         for (int i = 0; i < core.slots.granted(); i++) {
-            final RequestSlot slot = core.slots.at(i);
-            if (slot.successor != null) {
-                core.pipelines.detach(slot);
-            }
+            core.pipelines.lose(core.slots.at(i));
         }
         core.pipelines.neverBegun.clear();
         core.pipelines.lost.clear();
@@ -137,7 +134,7 @@ final class CallQueue {
         final RequestSlot slot = call.state == Call.State.IN_SLOT ? call.slot : null;
         final boolean mayRun = slot != null && slot.payloadLeft;
         if (slot != null) {
-            if (slot.successor != null) {
+            if (slot.hasSuccessors()) {
                 core.pipelines.promote(nowNs, slot, 0);
             } else if (slot.loggedEnd != null) {
                 sender.free(slot, true);
@@ -190,16 +187,21 @@ final class CallQueue {
             final Call call = slot.isSpare() ? null : slot.call;
             final boolean left = slot.booked ? slot.payloadLeft : slot.invokeLeft;
             final boolean mayRun = slot.payloadLeft;
-            final Call successor = slot.successor == null ? null : core.pipelines.detach(slot);
-            final long successorId = successor == null ? 0 : successor.callId;
+            final long[] successors = new long[slot.successors.size()];
+            for (int k = 0; k < successors.length; k++) {
+                successors[k] = core.pipelines.detach(slot, 0).callId;
+            }
+
             sender.forget(slot);
             slot.reset();
             if (call != null) {
                 onClientIdLost(nowNs, call, left, mayRun);
             }
-            // The callback of the first call may have closed the client.
-            if (core.calls.find(successorId) != null) {
-                onClientIdLost(nowNs, successor, true, true);
+            for (final long callId : successors) {
+                // The callback of an earlier call may have closed the client.
+                if (core.calls.find(callId) != null) {
+                    onClientIdLost(nowNs, core.calls.find(callId), true, true);
+                }
             }
         }
         core.slots.reset();
@@ -225,9 +227,7 @@ final class CallQueue {
         for (RequestSlot slot = core.slots.nextWatched(0);
                 slot != null;
                 slot = core.slots.nextWatched(slot.index + 1)) {
-            if (slot.successor != null) {
-                pollSuccessor(nowNs, slot);
-            }
+            pollSuccessors(nowNs, slot);
             final Call call = slot.call;
             if (slot.loggedEnd != null
                     && nowNs >= Math.min(slot.resultLimitNs, call.deadlineAtNs)) {
@@ -269,13 +269,17 @@ final class CallQueue {
         }
     }
 
-    private void pollSuccessor(final long nowNs, final RequestSlot slot) {
-        final Call call = slot.successor;
-        if (nowNs < call.deadlineAtNs) {
-            core.alarm.at(call.deadlineAtNs);
-        } else {
-            final EndReason reason = lateReason(nowNs, call);
-            completer.end(nowNs, core.pipelines.detach(slot), ClientEnd.UNKNOWN, reason);
+    private void pollSuccessors(final long nowNs, final RequestSlot slot) {
+        int next = 0;
+        while (next < slot.successors.size()) {
+            final Call call = slot.successors.get(next);
+            if (nowNs < call.deadlineAtNs) {
+                core.alarm.at(call.deadlineAtNs);
+                next++;
+            } else {
+                final EndReason reason = lateReason(nowNs, call);
+                completer.end(nowNs, core.pipelines.detach(slot, next), ClientEnd.UNKNOWN, reason);
+            }
         }
     }
 

@@ -30,6 +30,11 @@ public interface ClientOutput extends TransferOutput {
     default void invocationKnown(
             final long callId, final Object attachment, final long invocationId) {}
 
+    /** Returns the ID of the worker in this process, or 0 if there is none. */
+    default long ownWorkerId() {
+        return 0;
+    }
+
     /** Whether nobody awaits the call's result any more. */
     default boolean isAbandoned(final Object attachment) {
         return false;

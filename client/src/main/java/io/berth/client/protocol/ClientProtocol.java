@@ -514,7 +514,19 @@ public final class ClientProtocol {
     /** Handles a complete message from a worker. Malformed messages are counted and dropped. */
     public void onWorkerMessage(
             final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
-        if (workers.read(nowNs, buffer, offset, length)) {
+        onWorkerMessage(nowNs, buffer, offset, length, null);
+    }
+
+    /**
+     * Handles a message from a worker in this process. {@code lent} is its large result, or null.
+     */
+    public void onWorkerMessage(
+            final long nowNs,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final byte[] lent) {
+        if (workers.read(nowNs, buffer, offset, length, lent)) {
             queue.startQueued(nowNs);
         } else {
             malformed++;

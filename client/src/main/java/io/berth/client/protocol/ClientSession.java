@@ -22,6 +22,7 @@ final class ClientSession {
     private static final int BOOKINGS_LEVEL = 2;
     private static final int LOAD_LEVEL = 3;
     private static final int ADVICE_LEVEL = 4;
+    private static final int OWN_WORKER_LEVEL = 5;
 
     /** A worker that lost its session together with this client has a new one within this time. */
     private static final long WORKERS_LAG_NS = 5_000_000_000L;
@@ -93,6 +94,10 @@ final class ClientSession {
     /** Whether the leader responds to Demand with the number of slots to hold. */
     boolean knowsAdvice() {
         return featureLevel >= ADVICE_LEVEL;
+    }
+
+    boolean knowsOwnWorkers() {
+        return featureLevel >= OWN_WORKER_LEVEL;
     }
 
     /** Tracks the feature level, which an operator may raise during a session. */

@@ -1,7 +1,11 @@
 package io.berth.client.protocol;
 
 import io.berth.client.protocol.BookingPool.Line;
+import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.DemandEncoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.wire.Downgrade;
+import io.berth.wire.StructureCheck;
 import java.util.ArrayList;
 import org.agrona.collections.ArrayListUtil;
 
@@ -19,9 +23,11 @@ final class DemandReports {
     private static final long CALM_INTERVAL_NS = 1_000_000_000L;
 
     private static final int MAX_FUNCTIONS = 24;
+    private static final int FIRST_VERSION = 4;
 
     private final ClientCore core;
     private final DemandEncoder message = new DemandEncoder();
+    private final Downgrade downgrade = new Downgrade(StructureCheck.protocol());
     private final ArrayList<Line> scheduled = new ArrayList<>();
     private final ArrayList<Line> due = new ArrayList<>();
     private long pausedUntilNs = Long.MIN_VALUE;
@@ -53,6 +59,7 @@ final class DemandReports {
 
     void onResult(final long nowNs, final RequestSlot slot, final long durationNs) {
         if (slot.countedIn != null) {
+            slot.countedIn.mayQueue = core.pipelines.mayQueueBehind(slot);
             if (!slot.countedIn.meter.hasResults() && slot.countedIn.hasHeld()) {
                 // The first results end the leader's guesswork.
                 schedule(slot.countedIn, nowNs);
@@ -121,7 +128,8 @@ final class DemandReports {
                     .functionId(line.functionId)
                     .running(line.window.running())
                     .backlog(line.backlog())
-                    .backlogWithoutMayWait(line.impatient.backlog());
+                    .backlogWithoutMayWait(line.impatient.backlog())
+                    .queues(line.mayQueue ? BooleanType.TRUE : BooleanType.FALSE);
             line.meter.writeTo(nowNs, entries);
             line.reportedNs = nowNs;
             line.reportIntervalNs = Math.min(LONGEST_INTERVAL_NS, 2 * line.reportIntervalNs);
@@ -131,6 +139,22 @@ final class DemandReports {
                 eventually(nowNs, line);
             }
         }
-        core.tell(message.encodedLength());
+        core.tell(forCluster());
+    }
+
+    /** Sends a report without functions, to which the leader responds with a pulse. */
+    void askForPulse() {
+        message.wrapAndApplyHeader(core.buffer, 0, core.header).functionsCount(0);
+        core.ask(forCluster());
+    }
+
+    /**
+     * Converts the message to the version that the cluster reads, and returns its encoded length.
+     */
+    private int forCluster() {
+        final int version =
+                core.session.knowsOwnWorkers() ? DemandEncoder.SCHEMA_VERSION : FIRST_VERSION;
+        return downgrade.to(version, core.buffer, message.limit())
+                - MessageHeaderEncoder.ENCODED_LENGTH;
     }
 }

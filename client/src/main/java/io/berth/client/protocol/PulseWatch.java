@@ -1,7 +1,6 @@
 package io.berth.client.protocol;
 
 import io.berth.schemas.payload.RefuseReason;
-import io.berth.schemas.protocol.DemandEncoder;
 import io.berth.schemas.protocol.LeaderPulseDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.wire.BookingMark;
@@ -17,7 +16,7 @@ final class PulseWatch {
     private static final int MAX_MISSED = 5;
 
     private final ClientCore core;
-    private final DemandEncoder request = new DemandEncoder();
+
     private final LeaderPulseDecoder pulse = new LeaderPulseDecoder();
     private long dueNs = Long.MIN_VALUE;
     private long cellEpoch;
@@ -93,9 +92,9 @@ final class PulseWatch {
             core.alarm.at(nowNs);
         }
         if (session.state == ClientSession.State.READY) {
-            request.wrapAndApplyHeader(core.buffer, 0, core.header).functionsCount(0);
+
             session.asked(nowNs);
-            core.ask(request.encodedLength());
+            core.reports.askForPulse();
         }
         return 1;
     }

@@ -22,6 +22,7 @@ final class RequestSender {
     private final ClientCore core;
     private final RepeatWindow repeats;
     private final RoundTrip roundTrip;
+    private final OwnWorkerReport ownWorker;
     private final InvokeEncoder invoke = new InvokeEncoder();
     private final CancelEncoder cancel = new CancelEncoder();
     private final ReleaseEncoder release = new ReleaseEncoder();
@@ -36,6 +37,7 @@ final class RequestSender {
     RequestSender(final ClientCore core) {
         this.core = core;
         repeats = new RepeatWindow(core.alarm);
+        ownWorker = new OwnWorkerReport(core);
         roundTrip = new RoundTrip(core.settings.resendNs(), core.settings.resendMaxNs());
     }
 
@@ -169,6 +171,7 @@ final class RequestSender {
     /** Withdraws the slot's request or booking from the calls that wait for a booking. */
     private void leaveLine(final RequestSlot slot) {
         core.pipelines.lose(slot);
+        core.pipelines.unlist(slot);
         if (slot.call != null && slot.call.line != null) {
             slot.call.line.remove(slot.call);
         }
@@ -390,7 +393,7 @@ final class RequestSender {
                 flushInvoke(nowNs, slot);
             }
             // A Cancel names only the booking, so it could end the run of a successor.
-            if ((slot.pending & RequestSlot.CANCEL) != 0 && slot.successor == null) {
+            if ((slot.pending & RequestSlot.CANCEL) != 0 && !slot.hasSuccessors()) {
                 flushCancel(nowNs, slot);
             }
             if ((slot.pending & RequestSlot.RELEASE) != 0) {
@@ -406,6 +409,7 @@ final class RequestSender {
         if (slot.invokeLeft && !repeats.enter(nowNs, slot)) {
             return;
         }
+        ownWorker.beforeRequest(nowNs);
         invoke.wrapAndApplyHeader(core.buffer, 0, core.header)
                 .clientId(core.session.clientId)
                 .sequence(slot.sequence)
@@ -485,12 +489,10 @@ final class RequestSender {
             return;
         }
         slot.pending &= ~RequestSlot.RUN;
-        slot.payloadLeft |= !slot.call.request.isLarge();
+
         if (++slot.runsSent > 1) {
             core.counters.runsResent++;
-            if (slot.successor != null) {
-                core.pipelines.send(slot);
-            }
+            core.pipelines.resend(slot);
             if (slot.logAtNs == Alarm.NEVER && slot.booked && slot.loggedEnd == null) {
                 armResync(nowNs, slot); // the worker may be lost, which only the leader can confirm
             }

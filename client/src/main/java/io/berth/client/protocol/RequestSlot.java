@@ -2,6 +2,7 @@ package io.berth.client.protocol;
 
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.wire.BookingMark;
+import java.util.ArrayList;
 
 /**
  * One request slot of the client id (rule 12). It holds at most one open request, whose sequence
@@ -113,6 +114,9 @@ final class RequestSlot {
     /** The load of the worker that the placement names. */
     WorkerLoad load;
 
+    /** Whether that worker is in this process. */
+    boolean isOwn;
+
     /** The line whose {@link SlotWindow} counts this request or placement, or null. */
     BookingPool.Line countedIn;
 
@@ -141,16 +145,23 @@ final class RequestSlot {
     /** The placement is a booking, and its sequence field numbers the latest run. */
     boolean booked;
 
-    /** The call that was sent behind the booking's current run, or null. */
-    Call successor;
+    /** The calls that were sent behind the booking's current run, in the order of their runs. */
+    final ArrayList<Call> successors = new ArrayList<>();
 
-    long successorSentNs;
+    /** Whether the booking's previous run was brief. */
+    boolean wasBrief;
+
+    /** The line that has this slot among its brief ones, or null. */
+    BookingPool.Line listedIn;
 
     /** The outcome of the last run, once the cluster has reported the end of the booking. */
     InvocationState bookingEnd;
 
-    /** The next run number belongs to a former successor. */
-    boolean skipsRun;
+    /** The number of that last run. */
+    long bookingLastRun;
+
+    /** The highest run number that a successor has had under this booking, or 0. */
+    long lastSuccessorRun;
 
     long idleSinceNs;
 
@@ -220,15 +231,31 @@ final class RequestSlot {
         return call != null && call == nobody;
     }
 
-    /** Whether the slot's call or its successor was sent as this run of an open booking. */
+    boolean hasSuccessors() {
+        return !successors.isEmpty();
+    }
+
+    /** Returns the number of the last run whose result the slot awaits. */
+    long lastAwaitedRun() {
+        return hasSuccessors()
+                ? successors.get(successors.size() - 1).outcome.run
+                : placement.sequence;
+    }
+
+    /** Returns how the slot's run ended. The cluster reports only a booking's last outcome. */
+    InvocationState endOfRun() {
+        return placement.sequence < bookingLastRun ? InvocationState.COMPLETED : bookingEnd;
+    }
+
+    /** Whether the slot's call or a successor was sent as this run of an open booking. */
     boolean awaitsBookedRun(final long token, final long run) {
         return booked
                 && call != null
                 && runsSent > 0
                 && loggedEnd == null
                 && token == placement.token
-                && (run == placement.sequence
-                        || successor != null && run == placement.sequence + 1);
+                && run >= placement.sequence
+                && run <= lastAwaitedRun();
     }
 
     /** Detaches the call and keeps the booking for any other call until {@code untilNs}. */
@@ -276,7 +303,7 @@ final class RequestSlot {
         loggedEnd = null;
         resultLimitNs = Alarm.NEVER;
         booked = false;
-        skipsRun = false;
+        lastSuccessorRun = 0;
         isAtLimit = false;
         wasSpare = false;
         mayStand = false;

@@ -85,7 +85,7 @@ final class ResponseHandler {
             slot.line.removeIdle(slot);
         }
         core.pipelines.lose(slot);
-        slot.skipsRun = false;
+        slot.lastSuccessorRun = 0;
         final boolean isAtOnce = slot.phase() == Phase.SENT;
         // The cluster issues a newer token only if no run started under the older one (rules 20 and
         // 23).
@@ -114,6 +114,7 @@ final class ResponseHandler {
 
     private void noteLoad(final RequestSlot slot, final PlacedDecoder offered) {
         slot.load = core.bookings.loadOf(offered.workerId());
+        slot.isOwn = offered.workerId() != 0 && offered.workerId() == core.output.ownWorkerId();
         if (offered.actingVersion() >= PlacedDecoder.availableCpuSinceVersion()) {
             core.session.onFeatureLevel(offered.featureLevel());
             slot.load.update(offered.availableCpu(), offered.cpuDemand());
@@ -299,20 +300,16 @@ final class ResponseHandler {
                 slot.payloadLeft
                         && message.token() == slot.placement.token
                         && (!isKnown || slot.placement.sequence <= lastRun);
-        if (isKnown && lastRun <= slot.placement.sequence) {
-            core.pipelines.takeBack(slot);
+        if (isKnown) {
+            core.pipelines.takeBackAfter(slot, lastRun);
         }
         if (!mayHaveRun) {
             sendAgain(nowNs, slot, false);
         } else if (isKnown && message.end() != InvocationState.LOST) {
-            // The reported outcome is the last run's, so it must not be given to an earlier run.
             slot.bookingEnd = message.end();
-            seekResult(
-                    nowNs,
-                    slot,
-                    lastRun > slot.placement.sequence
-                            ? InvocationState.COMPLETED
-                            : slot.bookingEnd);
+            slot.bookingLastRun = lastRun;
+            seekResult(nowNs, slot, slot.endOfRun());
+
         } else {
             onLoggedLoss(nowNs, slot, true);
         }
@@ -502,7 +499,7 @@ final class ResponseHandler {
      */
     private void sendAgain(final long nowNs, final RequestSlot slot, final boolean isPlacedAgain) {
         final Call call = slot.call;
-        core.pipelines.takeBack(slot);
+        core.pipelines.takeBackAfter(slot, 0);
         if (call.cancelRequested) {
             sender.free(slot, !isPlacedAgain);
             completer.end(nowNs, call, ClientEnd.NOT_RUN, EndReason.CANCELLED);
@@ -546,7 +543,7 @@ final class ResponseHandler {
     private void finish(
             final long nowNs, final RequestSlot slot, final ClientEnd end, final EndReason reason) {
         final Call call = slot.call;
-        if (slot.successor != null && slot.loggedEnd != null) {
+        if (slot.hasSuccessors() && slot.loggedEnd != null) {
             core.pipelines.promote(nowNs, slot, 0);
         } else {
             sender.free(slot, true);

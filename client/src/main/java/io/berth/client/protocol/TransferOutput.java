@@ -29,6 +29,14 @@ public interface TransferOutput {
         return false;
     }
 
+    /**
+     * Whether a large payload goes with its OpenRun by reference, because the worker is in this
+     * process.
+     */
+    default boolean lends(final Placement placement, final Object attachment) {
+        return false;
+    }
+
     /** Whether the worker's bulk channel has space, so that encoding a chunk is worthwhile. */
     default boolean hasBulkRoom(final Placement placement) {
         return true;

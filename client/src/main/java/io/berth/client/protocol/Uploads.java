@@ -46,18 +46,24 @@ final class Uploads {
     boolean sendRun(final RequestSlot slot) {
         final Call call = slot.call;
         final int version = call.request.fitsRun() ? 1 : output.versionOf(slot.placement);
-        if (call.request.isLarge()) {
+        final boolean isChunked =
+                call.request.isLarge() && !output.lends(slot.placement, call.attachment);
+        if (isChunked) {
             if (slot.upload == null || slot.upload.isOver()) {
                 slot.upload = new Upload(slot);
                 underWay.add(slot.upload);
             }
             slot.upload.isForOldWorker = version == 1;
             wakeNs = Long.MIN_VALUE;
-        } else if (version == 1) {
-            return output.sendRun(slot.placement, call.attachment);
         }
-        return version > 1
-                && output.sendOpenRun(slot.placement, call.attachment, call.request, call.callId);
+        final boolean isSent =
+                version == 1
+                        ? !isChunked && output.sendRun(slot.placement, call.attachment)
+                        : version > 1
+                                && output.sendOpenRun(
+                                        slot.placement, call.attachment, call.request, call.callId);
+        slot.payloadLeft |= isSent && !isChunked;
+        return isSent;
     }
 
     void onWanted(final long nowNs, final RequestSlot slot, final PayloadWantedDecoder message) {

@@ -14,6 +14,7 @@ import io.berth.wire.Crc32c;
 import io.berth.wire.ResultAttributes;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Validates and dispatches the messages that workers send to the client. */
 final class WorkerInbox {
@@ -37,15 +38,22 @@ final class WorkerInbox {
         this.responses = responses;
     }
 
-    /** Handles one message. Returns false if it is malformed. */
-    boolean read(final long nowNs, final DirectBuffer buffer, final int offset, final int length) {
+    /**
+     * Handles one message, and the result that it lends, if any. Returns false if it is malformed.
+     */
+    boolean read(
+            final long nowNs,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final byte[] lent) {
         switch (structure.templateOf(buffer, offset, length)) {
             case ResultDecoder.TEMPLATE_ID -> {
                 result.wrapAndApplyHeader(buffer, offset, header);
-                return onResult(nowNs, 0, ResultAttributes.NONE);
+                return onResult(nowNs, 0, ResultAttributes.NONE, null);
             }
             case CloseRunDecoder.TEMPLATE_ID -> {
-                return onClose(nowNs, close.wrapAndApplyHeader(buffer, offset, header));
+                return onClose(nowNs, close.wrapAndApplyHeader(buffer, offset, header), lent);
             }
             case ResultOfferDecoder.TEMPLATE_ID -> {
                 return onOffer(nowNs, offer.wrapAndApplyHeader(buffer, offset, header));
@@ -73,7 +81,7 @@ final class WorkerInbox {
         return true;
     }
 
-    private boolean onClose(final long nowNs, final CloseRunDecoder message) {
+    private boolean onClose(final long nowNs, final CloseRunDecoder message, final byte[] lent) {
         final DirectBuffer buffer = message.buffer();
         final int inner = message.limit() + CloseRunDecoder.resultHeaderLength();
         if (structure.templateOf(buffer, inner, message.skipResult())
@@ -88,11 +96,15 @@ final class WorkerInbox {
         return onResult(
                 nowNs,
                 message.transferLength(),
-                new ResultAttributes(contentType, errorType, logTail));
+                new ResultAttributes(contentType, errorType, logTail),
+                lent);
     }
 
     private boolean onResult(
-            final long nowNs, final long transferred, final ResultAttributes attributes) {
+            final long nowNs,
+            final long transferred,
+            final ResultAttributes attributes,
+            final byte[] lent) {
         if (!isWhole(result)) {
             return false; // the worker keeps the result, and the resent Run fetches it again
         }
@@ -103,6 +115,9 @@ final class WorkerInbox {
         }
         if (slot.call != null && !core.downloads.conclude(slot, result, transferred, attributes)) {
             return false;
+        }
+        if (slot.call != null && lent != null) {
+            slot.call.outcome.whole = new UnsafeBuffer(lent);
         }
         responses.onResult(nowNs, slot, result);
         return true;

@@ -23,6 +23,10 @@ public final class RunPublisher {
     }
 
     private final WorkerOffer workers;
+
+    /** The link to the worker in this process, or null. */
+    private final LocalWorker.Link local;
+
     private final Crc32c crc = new Crc32c();
     private final ExpandableArrayBuffer buffer =
             new ExpandableArrayBuffer(PayloadChannels.MAX_MESSAGE_LENGTH);
@@ -33,7 +37,37 @@ public final class RunPublisher {
     private final ResultAckEncoder resultAck = new ResultAckEncoder();
 
     public RunPublisher(final WorkerOffer workers) {
+        this(workers, null);
+    }
+
+    public RunPublisher(final WorkerOffer workers, final LocalWorker.Link local) {
         this.workers = workers;
+        this.local = local;
+    }
+
+    /** Whether the placement's worker is in this process. */
+    public boolean isLocal(final Placement placement) {
+        return local != null && local.reaches(placement.endpoint);
+    }
+
+    /**
+     * Returns the array that holds exactly this payload if its worker can borrow it, or else null.
+     */
+    public byte[] lendable(
+            final Placement placement, final DirectBuffer payload, final int length) {
+        final byte[] array = payload.byteArray();
+        return array != null && array.length == length && isLocal(placement) ? array : null;
+    }
+
+    private boolean offer(
+            final long nowNs,
+            final Placement to,
+            final long incarnation,
+            final DirectBuffer message,
+            final int length) {
+        return isLocal(to)
+                ? local.toWorker.offer(message, length, null)
+                : workers.offer(nowNs, to.endpoint, incarnation, message, length);
     }
 
     /** Sends the placement with its payload. */
@@ -44,11 +78,12 @@ public final class RunPublisher {
             final int offset,
             final int length) {
         encodeRun(placement, payload, offset, length);
-        return workers.offer(nowNs, placement.endpoint, placement.incarnation, buffer, run.limit());
+        return offer(nowNs, placement, placement.incarnation, buffer, run.limit());
     }
 
     /**
-     * Sends the placement with the request's attributes, and with its payload unless it is large.
+     * Sends the placement with the request's attributes, and with its payload unless that must
+     * follow in chunks.
      */
     public boolean openRun(
             final long nowNs,
@@ -73,8 +108,10 @@ public final class RunPublisher {
                 .invokedArn(attributes.invokedArn())
                 .traceId(attributes.traceId())
                 .clientContext(attributes.clientContext());
-        return workers.offer(
-                nowNs, placement.endpoint, placement.incarnation, openBuffer, open.limit());
+        final byte[] lent = inChunks == 0 ? null : lendable(placement, payload, inChunks);
+        return lent == null
+                ? offer(nowNs, placement, placement.incarnation, openBuffer, open.limit())
+                : local.toWorker.offer(openBuffer, open.limit(), lent);
     }
 
     private void encodeRun(
@@ -124,9 +161,9 @@ public final class RunPublisher {
                 .token(placement.token)
                 .sandboxId(placement.sandboxId)
                 .sandboxSlot(placement.sandboxSlot);
-        return workers.offer(
+        return offer(
                 nowNs,
-                placement.endpoint,
+                placement,
                 0,
                 buffer,
                 MessageHeaderEncoder.ENCODED_LENGTH + resultAck.encodedLength());

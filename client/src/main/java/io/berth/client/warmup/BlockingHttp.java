@@ -45,6 +45,11 @@ public final class BlockingHttp implements AutoCloseable {
         return response;
     }
 
+    /** Whether a response that has arrived but was not taken yet contains the text. */
+    public boolean holds(final String text) {
+        return unread.contains(text);
+    }
+
     /** Returns the rest of the first line that contains the text. */
     public static String valueAfter(final String response, final String text) {
         final int start = response.indexOf(text) + text.length();

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 public final class CallWarmUp implements AutoCloseable {
 
     /** After these calls, the classes are loaded and the code is no longer interpreted. */
-    static final int FIRST_CALLS = 400;
+    public static final int FIRST_CALLS = 400;
 
     private static final long FIRST_LIMIT_MS = 5_000;
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(5);

@@ -26,7 +26,7 @@ public abstract class StandInLink implements BalancerSession {
     /** The ID of the only client, worker, function and key. */
     protected static final long ID = 1;
 
-    protected static final int FEATURE_LEVEL = 4;
+    protected static final int FEATURE_LEVEL = 5;
     protected static final long TIMEOUT_NS = 30_000_000_000L;
     private static final int MAX_PORT = 65_535;
     private static final int MAX_MESSAGE_LENGTH = 1_024;
@@ -62,6 +62,11 @@ public abstract class StandInLink implements BalancerSession {
 
     /** Plays the other end of the payload streams, and returns the work count. */
     protected abstract int pollPeer(long nowNs);
+
+    /** Whether messages in memory wait for that other end. */
+    protected boolean hasPeerMessages() {
+        return false;
+    }
 
     protected final long nextEgressNumber() {
         return ++egressNumber;
@@ -101,7 +106,7 @@ public abstract class StandInLink implements BalancerSession {
 
     @Override
     public final boolean isSettled() {
-        return responses.isEmpty();
+        return responses.isEmpty() && !hasPeerMessages();
     }
 
     @Override

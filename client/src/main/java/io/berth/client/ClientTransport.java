@@ -1,0 +1,238 @@
+package io.berth.client;
+
+import io.aeron.Aeron;
+import io.berth.client.protocol.CallOutcome;
+import io.berth.client.protocol.ClientOutput;
+import io.berth.client.protocol.ClientProtocol;
+import io.berth.client.protocol.InvokeRequest;
+import io.berth.client.protocol.Placement;
+import io.berth.client.transport.BalancerSession;
+import io.berth.client.transport.LocalWorker;
+import io.berth.client.transport.MessagePipe;
+import io.berth.client.transport.PayloadConnections;
+import io.berth.client.transport.RunPublisher;
+import io.berth.client.transport.StreamPair;
+import io.berth.schemas.payload.RunDecoder;
+import io.berth.transport.DriverRest;
+import io.berth.transport.DutyCycle;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/** Routes the output of a client's protocol to the balancer, to workers and to the caller. */
+final class ClientTransport implements ClientOutput, AutoCloseable {
+    private final InvokeClientContext ctx;
+    private final GuardedListener listener;
+    private final SilenceWatch silence;
+    private final NanoClock turn;
+    private BalancerSession balancer;
+    private PayloadConnections connections;
+    private PayloadConnections bulk;
+    private RunPublisher runs;
+
+    /** The link to the worker in this process, or null. */
+    private LocalWorker.Link local;
+
+    private MessagePipe.Reader fromLocal;
+
+    /** Whether the media driver has been given a message since it was last woken. */
+    boolean hasOffered;
+
+    DriverRest rest = new DriverRest(null);
+
+    /** {@code turn} gives the time of the current duty cycle. */
+    ClientTransport(
+            final InvokeClientContext ctx,
+            final GuardedListener listener,
+            final SilenceWatch silence,
+            final NanoClock turn) {
+        this.ctx = ctx;
+        this.listener = listener;
+        this.silence = silence;
+        this.turn = turn;
+    }
+
+    /** Sets the links, which are created after the protocol. */
+    void open(
+            final Aeron aeron,
+            final BalancerSession session,
+            final ClientProtocol protocol,
+            final DutyCycle cycle) {
+        balancer = session;
+        connections = connections(aeron, StreamPair.SMALL, protocol);
+        bulk = connections(aeron, StreamPair.BULK, protocol);
+        local = ctx.localWorker() == null ? null : ctx.localWorker().connect(cycle::wake);
+        rest = local == null ? rest : cycle.newRest();
+        fromLocal =
+                (buffer, offset, length, lent) ->
+                        protocol.onWorkerMessage(turn.nanoTime(), buffer, offset, length, lent);
+        runs = new RunPublisher(this::offer, local);
+    }
+
+    private PayloadConnections connections(
+            final Aeron aeron, final StreamPair pair, final ClientProtocol protocol) {
+        return new PayloadConnections(
+                aeron,
+                pair,
+                (buffer, offset, length, header) ->
+                        protocol.onWorkerMessage(turn.nanoTime(), buffer, offset, length),
+                ctx.maxWorkerConnections(),
+                ctx.workerIdleCloseNs());
+    }
+
+    private boolean offer(
+            final long nowNs,
+            final String endpoint,
+            final long incarnation,
+            final DirectBuffer message,
+            final int length) {
+        onOffer();
+        return connections.offer(nowNs, endpoint, incarnation, message, length);
+    }
+
+    /** Passes the messages of workers over Aeron to the protocol, and returns the work count. */
+    int poll() {
+        return connections.poll(turn.nanoTime()) + bulk.poll(turn.nanoTime());
+    }
+
+    /** Passes on the messages of the worker in this process. Returns 1 if some are left. */
+    int pollLocal() {
+        if (local == null) {
+            return 0;
+        }
+        local.toClient.poll(fromLocal);
+        return local.toClient.hasMore() ? 1 : 0;
+    }
+
+    private void onOffer() {
+        hasOffered = true;
+        rest.end();
+    }
+
+    long tooLong() {
+        return connections.tooLong() + bulk.tooLong();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(connections, bulk, local);
+    }
+
+    @Override
+    public boolean sendToBalancer(
+            final DirectBuffer message, final int length, final boolean isQuestion) {
+        onOffer();
+        final boolean sent = balancer.offer(message, 0, length);
+        if (isQuestion && (sent || ctx.settings().standingBookings())) {
+            silence.asked(turn.nanoTime());
+        }
+        return sent;
+    }
+
+    @Override
+    public boolean sendRun(final Placement placement, final Object attachment) {
+        final PayloadSource payload = (PayloadSource) attachment;
+        listener.onPayloadLeaves(payload, placement);
+        return runs.run(
+                turn.nanoTime(),
+                placement,
+                payload.payloadBuffer(),
+                payload.payloadOffset(),
+                payload.payloadLength());
+    }
+
+    @Override
+    public int versionOf(final Placement placement) {
+        if (runs.isLocal(placement)) {
+            return RunDecoder.SCHEMA_VERSION;
+        }
+        rest.end(); // This may open a connection.
+        return connections.versionOf(turn.nanoTime(), placement);
+    }
+
+    @Override
+    public boolean sendOpenRun(
+            final Placement placement,
+            final Object attachment,
+            final InvokeRequest request,
+            final long payloadId) {
+        final PayloadSource payload = (PayloadSource) attachment;
+        listener.onPayloadLeaves(payload, placement);
+        return runs.openRun(
+                turn.nanoTime(),
+                placement,
+                request,
+                payloadId,
+                payload.payloadBuffer(),
+                payload.payloadOffset());
+    }
+
+    @Override
+    public boolean lends(final Placement placement, final Object attachment) {
+        final PayloadSource payload = (PayloadSource) attachment;
+        return runs.lendable(placement, payload.payloadBuffer(), payload.payloadLength()) != null;
+    }
+
+    @Override
+    public boolean hasBulkRoom(final Placement placement) {
+        rest.end();
+        return runs.isLocal(placement) || bulk.hasRoom(turn.nanoTime(), placement);
+    }
+
+    @Override
+    public boolean sendBulk(final Placement to, final DirectBuffer message, final int length) {
+        if (runs.isLocal(to)) {
+            return local.toWorker.offer(message, length, null);
+        }
+        onOffer();
+        return bulk.offer(turn.nanoTime(), to.endpoint, to.incarnation, message, length);
+    }
+
+    @Override
+    public void viewPayload(final Object attachment, final DirectBuffer view) {
+        final PayloadSource payload = (PayloadSource) attachment;
+        view.wrap(payload.payloadBuffer(), payload.payloadOffset(), payload.payloadAvailable());
+    }
+
+    @Override
+    public void resultBegins(final Object attachment, final String contentType, final int version) {
+        listener.onResultBegins((PayloadSource) attachment, contentType, version);
+    }
+
+    @Override
+    public void resultPart(
+            final Object attachment, final DirectBuffer part, final int at, final int length) {
+        listener.onResultPart((PayloadSource) attachment, part, at, length);
+    }
+
+    @Override
+    public int resultUnread(final Object attachment) {
+        return listener.resultUnread((PayloadSource) attachment);
+    }
+
+    @Override
+    public boolean sendResultAck(final Placement placement) {
+        return runs.resultAck(turn.nanoTime(), placement);
+    }
+
+    @Override
+    public void invocationKnown(
+            final long callId, final Object attachment, final long invocationId) {
+        listener.onInvocationKnown(callId, (PayloadSource) attachment, invocationId);
+    }
+
+    @Override
+    public long ownWorkerId() {
+        return local == null ? 0 : ctx.localWorker().workerId;
+    }
+
+    @Override
+    public boolean isAbandoned(final Object attachment) {
+        return ((PayloadSource) attachment).isAbandoned();
+    }
+
+    @Override
+    public void callEnded(final CallOutcome outcome) {
+        listener.onCallEnded(outcome);
+    }
+}
