@@ -35,11 +35,9 @@ final class HostLauncher implements ExaminedLauncher {
     private final List<Protection> protections = new ArrayList<>();
     private final CpuLedger ledger = new CpuLedger();
 
-    private final EventLoopGroup loop =
-            new MultiThreadIoEventLoopGroup(
-                    1,
-                    new DefaultThreadFactory("berth-runtime-api", true),
-                    Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    private final EventLoopGroup loop;
+    private final boolean ownsLoop;
+
     private Workspace workspace;
     private GuestLimits.Factory limits = name -> new WatchedLimits();
     private boolean areGuestsNiced = true;
@@ -78,14 +76,26 @@ final class HostLauncher implements ExaminedLauncher {
 
     /**
      * @param useCgroups false to only report whether cgroups are usable, without creating any.
+     * @param sharedLoop the loop for the guests' connections, or null to start one.
      */
     HostLauncher(
             final IsolationSettings settings,
             final Path directory,
             final boolean useCgroups,
-            final Consumer<String> warnings)
+            final Consumer<String> warnings,
+            final EventLoop sharedLoop)
             throws IOException {
         this.settings = settings;
+        ownsLoop = sharedLoop == null;
+        loop =
+                ownsLoop
+                        ? new MultiThreadIoEventLoopGroup(
+                                1,
+                                new DefaultThreadFactory("berth-runtime-api", true),
+                                Epoll.isAvailable()
+                                        ? EpollIoHandler.newFactory()
+                                        : NioIoHandler.newFactory())
+                        : sharedLoop;
         this.warnings = warnings;
         try {
             final Protection limited = openWorkspaceAndLimits(directory, useCgroups);
@@ -370,6 +380,8 @@ final class HostLauncher implements ExaminedLauncher {
         if (workspace != null) {
             workspace.close();
         }
-        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        if (ownsLoop) {
+            loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.isolation;
 
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +17,12 @@ public final class Launchers {
             final IsolationSettings settings,
             final Path directory,
             final boolean useCgroups,
-            final Consumer<String> warnings)
+            final Consumer<String> warnings,
+            final EventLoop sharedLoop)
             throws IOException {
         return settings.kind() == LauncherKind.MICROVM
                 ? VmLauncher.open(settings, directory, useCgroups, warnings)
-                : new HostLauncher(settings, directory, useCgroups, warnings);
+                : new HostLauncher(settings, directory, useCgroups, warnings, sharedLoop);
     }
 
     /**
@@ -34,8 +36,20 @@ public final class Launchers {
     public static Launcher open(
             final IsolationSettings settings, final Path directory, final Consumer<String> warnings)
             throws IOException {
+        return open(settings, directory, warnings, null);
+    }
+
+    /**
+     * Opens a launcher whose guests connect on this event loop. Micro-VMs keep a loop of their own.
+     */
+    public static Launcher open(
+            final IsolationSettings settings,
+            final Path directory,
+            final Consumer<String> warnings,
+            final EventLoop sharedLoop)
+            throws IOException {
         cleanUp(directory);
-        final ExaminedLauncher launcher = create(settings, directory, true, warnings);
+        final ExaminedLauncher launcher = create(settings, directory, true, warnings, sharedLoop);
         for (final Protection protection : launcher.protections()) {
             if (!protection.isComplete()) {
                 warnings.accept(
@@ -68,7 +82,7 @@ public final class Launchers {
                 Files.isWritable(onDisk)
                         ? Files.createTempDirectory(onDisk, DOCTOR)
                         : Files.createTempDirectory(DOCTOR);
-        try (ExaminedLauncher launcher = create(settings, directory, false, warning -> {})) {
+        try (ExaminedLauncher launcher = create(settings, directory, false, warning -> {}, null)) {
             return launcher.protections();
         } finally {
             Workspace.remove(directory);

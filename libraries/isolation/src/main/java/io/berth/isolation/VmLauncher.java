@@ -66,7 +66,7 @@ final class VmLauncher implements ExaminedLauncher {
         patience = means.patience;
         system = MicroVmGuest.in(settings.microVm().guest());
         spares = new VmSpares(settings.microVm().spares(), this::boot, this::inBackground);
-        host = new HostLauncher(settings, directory, useCgroups, warnings);
+        host = new HostLauncher(settings, directory, useCgroups, warnings, null);
         try {
             final Workspace workspace = host.parts().workspace();
             bubblewrap = (Bubblewrap) host.parts().confinement();

@@ -60,7 +60,7 @@ final class Scripts implements AutoCloseable {
                                         state,
                                         useCgroups,
                                         warnings)
-                                : new HostLauncher(settings, state, useCgroups, warnings));
+                                : new HostLauncher(settings, state, useCgroups, warnings, null));
     }
 
     interface Opener {

@@ -44,6 +44,10 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
     private boolean callsAgain = true;
     private boolean isPlain;
     ClientProtocol protocol;
+
+    /** The worker that counts as sharing this process, or null. */
+    SimulatedWorker ownWorker;
+
     private History history;
     private boolean closed;
     private Transfer next;
@@ -293,6 +297,13 @@ final class SimulatedClient extends SimulatedProcess implements TransferringClie
     public boolean sendToBalancer(
             final DirectBuffer message, final int length, final boolean isQuestion) {
         return session() != null && cluster.send(session(), message, length);
+    }
+
+    @Override
+    public long ownWorkerId() {
+        return ownWorker == null || ownWorker.protocol() == null
+                ? 0
+                : ownWorker.protocol().workerId();
     }
 
     @Override

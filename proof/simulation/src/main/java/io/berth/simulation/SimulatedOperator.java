@@ -257,6 +257,20 @@ final class SimulatedOperator extends SimulatedProcess {
                 : open.get(random.below(open.size()));
     }
 
+    /** Drains a worker without waiting for its runs, and undrains it. This stops its sandboxes. */
+    void stopSandboxes(final String worker) {
+        send(log -> log.receive(0, new DrainWorker(session().id, ++correlationId, worker, MS)));
+        later(
+                200 * MS,
+                () ->
+                        send(
+                                log ->
+                                        log.receive(
+                                                0,
+                                                new UndrainWorker(
+                                                        session().id, ++correlationId, worker))));
+    }
+
     /** Undrains every worker and restores every zone. */
     void putBackIntoUse() {
         if (!world.workload.isTouched()) {

@@ -2,6 +2,7 @@ package io.berth.simulation;
 
 import static io.berth.simulation.model.VirtualTime.MS;
 
+import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.model.CheckFailure;
@@ -10,8 +11,11 @@ import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.workload.FunctionHabits.Habit;
 import io.berth.simulation.workload.RunScript;
 import io.berth.wire.PayloadLimits;
+import io.berth.worker.protocol.RunInput;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +28,11 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
     private final SimulationRandom random;
     private final Map<Long, String> functionNames = new HashMap<>();
 
+    /** The queues of the sandboxes that take runs ahead. */
+    private final Map<Long, WaitingRuns> queues = new HashMap<>();
+
+    private final Set<Long> crashed = new HashSet<>();
+
     SimulatedSandboxes(
             final World world, final SimulatedWorker worker, final SimulationRandom random) {
         super(worker);
@@ -32,10 +41,10 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         this.random = random;
     }
 
-    /** Returns whether the sandbox exists, has started and is not stopping. */
+    /** Returns whether the sandbox is ready, or has crashed, which the balancer learns late. */
     public boolean isReady(final long sandboxId) {
         final Sandbox sandbox = sandboxes.get(sandboxId);
-        return sandbox != null && sandbox.ready;
+        return sandbox != null && sandbox.ready || crashed.contains(sandboxId);
     }
 
     int count() {
@@ -65,6 +74,10 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
     protected void onStart(final Sandbox sandbox, final String functionName, final long startUpNs) {
         checkRoom();
         functionNames.put(sandbox.functionId, functionName);
+        final SimulationRandom ofQueue = world.random("queue of sandbox " + sandbox.id);
+        if (sandbox.slots.length == 1 && ofQueue.perMille(worker.takesAheadPerMille)) {
+            queues.put(sandbox.id, new WaitingRuns(worker, ofQueue, sandbox.id));
+        }
         final RunScript.Start start =
                 worker.cpu() != null && worker.cpu().isFaulty && sandbox.kind == SandboxKind.PROCESS
                         ? RunScript.Start.FAILS
@@ -130,6 +143,7 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
 
     @Override
     protected void onStop(final Sandbox sandbox) {
+        queues.remove(sandbox.id);
         worker.inside(
                 random.between(0, 100 * MS),
                 () -> {
@@ -143,6 +157,9 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
     protected void onRun(final Sandbox sandbox, final SandboxRun run, final long timeoutNs) {
         run.dueNs = worker.localNowNs() + timeoutNs;
         world.checker.onBegin(worker, run);
+        if (takesRunsAhead(sandbox.id)) {
+            queues.get(sandbox.id).onBegun(run);
+        }
         if (run.mayWrite()) {
             writeLater(sandbox, run);
         }
@@ -165,6 +182,39 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
                             () -> sandbox.slots[run.slot] == run,
                             () -> end(sandbox, run, how.get()));
         }
+    }
+
+    @Override
+    public boolean takesRunsAhead(final long sandboxId) {
+        return queues.containsKey(sandboxId);
+    }
+
+    @Override
+    public void runAhead(
+            final RunDecoder run, final RunInput input, final long ticket, final long beginByNs) {
+        queues.get(run.sandboxId()).add(run, ticket, beginByNs);
+    }
+
+    /** Returns the most runs that wait in one sandbox. */
+    int longestQueue() {
+        return queues.values().stream().mapToInt(WaitingRuns::size).max().orElse(0);
+    }
+
+    /**
+     * Lets the sandbox of a run crash. The worker may learn only then that this run has completed
+     * and that some of the waiting ones have begun.
+     */
+    void crash(final SandboxRun run, final int unnoticedEnds) {
+        final Sandbox sandbox = sandboxes.get(run.sandboxId);
+        worker.protocol().onSandboxEnding(sandbox.id);
+        for (int i = 0; i < unnoticedEnds && sandbox.slots[run.slot] != null; i++) {
+            end(sandbox, sandbox.slots[run.slot], RunEnd.COMPLETED);
+        }
+        queues.remove(sandbox.id);
+        sandbox.runs().forEach(last -> end(sandbox, last, RunEnd.FAILED));
+        crashed.add(sandbox.id);
+        sandboxes.remove(sandbox.id);
+        worker.sandboxStopped(sandbox.id);
     }
 
     private long runNs(final Habit habit, final SandboxRun run, final long timeoutNs) {
@@ -233,9 +283,24 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
         worker.inside(durationNs, () -> end(sandbox, run, end));
     }
 
+    /** Begins the next waiting run before the protocol learns that the previous one has ended. */
+    private void follow(final WaitingRuns queue, final boolean isKilled) {
+        if (isKilled) {
+            queue.clear();
+        }
+        final WaitingRuns.Waiting next = queue.next();
+        if (next != null) {
+            run(next.run(), new RunInput().wrap(next.run()));
+            worker.protocol().onRunFollowed(next.run().sandboxId(), next.ticket());
+        }
+    }
+
     private void end(final Sandbox sandbox, final SandboxRun run, final RunEnd end) {
         if (sandbox.slots[run.slot] == run) {
             sandbox.slots[run.slot] = null;
+            if (takesRunsAhead(sandbox.id)) {
+                follow(queues.get(sandbox.id), run.interrupted && end == RunEnd.FAILED);
+            }
             worker.runEnded(run, end);
             if (!run.interrupted && endsAsAWhole(sandbox)) {
                 killIfUnwanted(sandbox);

@@ -31,6 +31,9 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
     /** Whether a poll follows the end of a run at once, as in a real worker. */
     boolean pollsAfterRuns;
 
+    /** The share of its unshared sandboxes that take runs ahead. */
+    int takesAheadPerMille = 500;
+
     private final World world;
     private final String registeredName;
     private final int place;

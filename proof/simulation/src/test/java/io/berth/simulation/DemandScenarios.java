@@ -52,7 +52,10 @@ final class DemandScenarios {
                             Map.entry("a drain with a handover", DemandScenarios::drain),
                             Map.entry(
                                     "bursts that alternate between two clients",
-                                    DemandScenarios::alternatingBursts),
+                                    one -> one.alternatingBursts(true)),
+                            Map.entry(
+                                    "bursts that alternate between two clients of release 0.4",
+                                    one -> one.alternatingBursts(false)),
                             Map.entry(
                                     "a handover with a long timeout", DemandScenarios::longTimeout),
                             Map.entry(
@@ -134,8 +137,11 @@ final class DemandScenarios {
         expect(scene.sandboxes() <= 4, "a backlog starts " + scene.sandboxes() + " sandboxes");
     }
 
-    private void alternatingBursts() {
+    private void alternatingBursts(final boolean queues) {
         begin(4_000);
+        if (!queues) {
+            scene.world.clients.forEach(client -> scene.rollBack(client, 4));
+        }
         scene.computes(FUNCTION, 4 * MS / 5);
         scene.keepBusy(0, FUNCTION, 2, 0);
         scene.keepBusy(1, FUNCTION, 2, SECOND);

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Directed histories about rules 55 to 59. The twin judges each decision in them; they themselves
- * ask for what the rules are to achieve.
+ * Directed histories about rules 55 to 59 and 71. The twin judges each decision in them; they
+ * themselves ask for what the rules are to achieve.
  */
 final class LoadScenarios {
     static final Map<String, Consumer<LoadScenarios>> ALL =
@@ -46,6 +46,12 @@ final class LoadScenarios {
                             Map.entry(
                                     "a booking whose worker loses its CPU", one -> one.moves(true)),
                             Map.entry("a move to a full worker", LoadScenarios::movesToFullWorker),
+                            Map.entry(
+                                    "more callers than the own worker has cores",
+                                    LoadScenarios::sheds),
+                            Map.entry(
+                                    "a busy booking away from the own worker",
+                                    LoadScenarios::movesHome),
                             Map.entry("bookings that begin to compute", LoadScenarios::surplus),
                             Map.entry("cold functions together", LoadScenarios::coldFunctions),
                             Map.entry("starts that wait for their code", LoadScenarios::slowCode),
@@ -249,6 +255,49 @@ final class LoadScenarios {
                 4 * SECOND,
                 () -> scene.world.checker.state().held().size() <= 4,
                 "surplus bookings stay");
+        scene.expectAllRan();
+    }
+
+    // ---- own workers
+
+    private void sheds() {
+        begin(false, ROOMY, 1_000, 1_000, 1_000);
+        final SimulatedWorker own = scene.worker(1);
+        scene.world.clients.get(0).ownWorker = own;
+        for (final String function : List.of(FUNCTION, OTHER)) {
+            scene.keepBusy(0, function, 1, 600 * MS);
+            expect(scene.busyWorker() == own, "a function starts away from the own worker");
+            scene.stopCalling();
+        }
+        scene.keepBusy(0, FUNCTION, 3, 2 * SECOND);
+        for (int i = 0; i < 3; i++) {
+            expect(scene.runsOf(scene.worker(i), 300 * MS) > 0, "a busy worker sheds no calls");
+        }
+        scene.stopCalling();
+        scene.pass(SECOND);
+        scene.keepBusy(0, FUNCTION, 1, 500 * MS);
+        expect(scene.busyWorker() == own, "the calls do not return to the own worker");
+        scene.expectAllRan();
+    }
+
+    private void movesHome() {
+        begin(true, ROOMY, 2_000, 2_000);
+        scene.computes(FUNCTION, 2 * MS);
+        final SimulatedWorker first = scene.worker(0);
+        final SimulatedWorker own = scene.worker(1);
+        scene.world.clients.get(0).ownWorker = first;
+        scene.keepBusy(0, FUNCTION, 1, 600 * MS);
+        scene.stopCalling();
+        scene.pass(2 * SECOND);
+        scene.world.clients.get(0).ownWorker = own;
+        scene.scenario.awaitEnd(scene.call(0, OTHER));
+        for (int i = 0; i < 40; i++) {
+            scene.call(0, FUNCTION);
+            scene.pass(70 * MS);
+        }
+        expect(own.sandboxes().count() == 1, "a seldom called function gets a further sandbox");
+        scene.keepBusy(0, FUNCTION, 1, 3 * SECOND);
+        expect(scene.runsOf(first, 300 * MS) == 0, "a busy booking stays away from the own worker");
         scene.expectAllRan();
     }
 

@@ -9,10 +9,12 @@ import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.simulation.model.LoadEvent;
+import io.berth.simulation.model.SandboxRun;
 import io.berth.simulation.model.SimulatedCall;
 import io.berth.simulation.model.SimulationRandom;
 import io.berth.simulation.model.Transfer;
 import io.berth.simulation.workload.Workload;
+import io.berth.wire.PayloadLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,29 +22,34 @@ import java.util.function.Consumer;
 
 /** Scripted histories for rule 65. Each begins with a backlog of brief calls for two slots. */
 final class PipelineScenarios {
-    static final Map<String, Consumer<PipelineScenarios>> ALL =
-            new TreeMap<>(
-                    Map.of(
-                            "a pipeline beside a worker of 0.3",
-                            PipelineScenarios::olderWorker,
-                            "a slow run in a pipeline",
-                            PipelineScenarios::slowRun,
-                            "a timeout in a pipeline",
-                            PipelineScenarios::timeout,
-                            "cancellations in a pipeline",
-                            PipelineScenarios::cancellations,
-                            "a pipeline on broken connections",
-                            PipelineScenarios::brokenConnections,
-                            "a pipeline that is recalled",
-                            PipelineScenarios::recalls,
-                            "a pipeline whose worker dies",
-                            PipelineScenarios::workerDies,
-                            "a pipeline whose client closes",
-                            PipelineScenarios::clientCloses,
-                            "a pipeline whose client outlasts its grace period",
-                            PipelineScenarios::clientExpires,
-                            "a pipeline with random faults",
-                            PipelineScenarios::randomFaults));
+    /** Ends the name of a history in which successors wait in the sandboxes, not at the worker. */
+    static final String AHEAD = " with runs ahead";
+
+    static final Map<String, Consumer<PipelineScenarios>> ALL = new TreeMap<>();
+
+    static {
+        add("a pipeline beside a worker of 0.3", PipelineScenarios::olderWorker);
+        add("a slow run in a pipeline", PipelineScenarios::slowRun);
+        add("a timeout in a pipeline", PipelineScenarios::timeout);
+        add("cancellations in a pipeline", PipelineScenarios::cancellations);
+        add("a pipeline on broken connections", PipelineScenarios::brokenConnections);
+        add("a pipeline that is recalled", PipelineScenarios::recalls);
+        add("a pipeline whose worker dies", PipelineScenarios::workerDies);
+        add("a pipeline whose client closes", PipelineScenarios::clientCloses);
+        add("a pipeline whose client outlasts its grace period", PipelineScenarios::clientExpires);
+        add("a pipeline with random faults", PipelineScenarios::randomFaults);
+        add(
+                "a pipeline that is recalled while its results are late",
+                PipelineScenarios::lateResults);
+        add("deployments in a pipeline", PipelineScenarios::deployments);
+        add("a deep pipeline that is recalled", PipelineScenarios::deepAndRecalled);
+        add("a deep pipeline", PipelineScenarios::deepQueues);
+        add("a deep pipeline on broken connections", PipelineScenarios::deepAndBroken);
+        add("a pipeline whose sandboxes are stopped", PipelineScenarios::stops);
+        add("a pipeline whose sandboxes crash", PipelineScenarios::sandboxesCrash);
+        add("a pipeline whose lease expires", PipelineScenarios::leaseExpires);
+        add("a pipeline whose worker drains", PipelineScenarios::drains);
+    }
 
     private static final int SLOTS = 2;
     private static final int CALLERS = 16;
@@ -50,12 +57,18 @@ final class PipelineScenarios {
 
     private final Tampering tampering;
     private final long seed;
+    private boolean isAhead;
     private LoadScene scene;
     private SimulatedClient client;
 
     PipelineScenarios(final Tampering tampering, final long seed) {
         this.tampering = tampering;
         this.seed = seed;
+    }
+
+    private static void add(final String name, final Consumer<PipelineScenarios> history) {
+        ALL.put(name, history);
+        ALL.put(name + AHEAD, history);
     }
 
     Scenario scenario() {
@@ -72,6 +85,8 @@ final class PipelineScenarios {
         client = scene.world.clients.get(0);
         scene.mayWait = true;
         scene.worker(0).pollsAfterRuns = true;
+        isAhead = name.endsWith(AHEAD);
+        scene.worker(0).takesAheadPerMille = isAhead ? 1_000 : 0;
         scene.create(FUNCTION, SLOTS, 1_000);
         scene.computes(FUNCTION, BRIEF_NS);
         scene.keepBusy(0, FUNCTION, CALLERS, 200 * MS);
@@ -192,13 +207,127 @@ final class PipelineScenarios {
         scene.expectAllRan();
     }
 
+    /** Adds callers of briefer calls, so that each booking gets as many successors as it may. */
+    private void deepen() {
+        scene.computes(FUNCTION, MS / 5);
+        scene.keepBusy(0, FUNCTION, 4 * CALLERS, 100 * MS);
+    }
+
+    private void awaitQueueOf(final int length) {
+        scene.expectWithin(
+                SECOND,
+                () -> !isAhead || scene.worker(0).sandboxes().longestQueue() >= length,
+                "fewer than " + length + " runs wait in a sandbox");
+    }
+
+    private void deepQueues() {
+        deepen();
+        awaitQueueOf(PayloadLimits.SUCCESSORS / 2);
+        slowRun();
+    }
+
+    private void deepAndRecalled() {
+        deepen();
+        awaitQueueOf(4);
+        scene.computes(FUNCTION, 2 * BRIEF_NS); // so that the queues never run dry
+        recalls();
+    }
+
+    private void deepAndBroken() {
+        deepen();
+        brokenConnections();
+    }
+
+    /**
+     * A stop must find runs, so they become slower, but not so slow that their successors return.
+     */
+    private void stops() {
+        for (int i = 0; i < 8; i++) {
+            awaitQueueOf(4);
+            scene.waits(FUNCTION, 4 * MS);
+            scene.world.operator.stopSandboxes(scene.worker(0).registeredName());
+            scene.pass(100 * MS);
+            scene.computes(FUNCTION, BRIEF_NS);
+            scene.pass(400 * MS);
+            awaitSuccessors();
+        }
+        scene.stopCalling();
+        expect(
+                scene.calls.stream().anyMatch(call -> call.reason != EndReason.NONE),
+                "no stop finds a run");
+        expect(unknown() == 0, "stops leave " + unknown() + " outcomes unknown");
+    }
+
+    private void deployments() {
+        for (int i = 0; i < 6; i++) {
+            awaitQueueOf(2);
+            redeploy(SECOND + i);
+            scene.pass(100 * MS);
+            awaitSuccessors();
+        }
+        scene.expectAllRan();
+    }
+
+    private void lateResults() {
+        for (int i = 0; i < 4; i++) {
+            awaitQueueOf(4);
+            scene.world.payloads.delayTo(client.name(), 200 * MS);
+            scene.call(1, FUNCTION);
+            scene.pass(100 * MS);
+            scene.world.payloads.delayTo(client.name(), 0);
+            scene.pass(400 * MS);
+            awaitSuccessors();
+        }
+        scene.expectAllRan();
+    }
+
+    private void drains() {
+        awaitQueueOf(2);
+        scene.deadlineNs = 5 * SECOND;
+        scene.worker(0).drain();
+        scene.pass(20 * MS);
+        scene.stopCalling();
+        expect(unknown() == 0, "a drain leaves " + unknown() + " outcomes unknown");
+    }
+
+    private void sandboxesCrash() {
+        final int crashes = 6;
+        for (int i = 0; i < crashes; i++) {
+            awaitQueueOf(4);
+            final SandboxRun run = scene.busyWorker().runs().get(0);
+            scene.worker(0).sandboxes().crash(run, i % 3);
+            scene.pass(100 * MS);
+            awaitSuccessors();
+        }
+        scene.expectAllRan();
+        final long failed =
+                scene.calls.stream().filter(call -> call.reason != EndReason.NONE).count();
+        expect(failed > 0 && failed <= crashes, crashes + " crashes fail " + failed + " calls");
+    }
+
+    private void leaseExpires() {
+        scene.computes(FUNCTION, 3 * BRIEF_NS);
+        scene.world.cluster.killLeader();
+        scene.pass(3 * SECOND);
+        expect(scene.runsOf(scene.worker(0), 100 * MS) == 0, "runs begin without a lease");
+        scene.world.cluster.elect(0);
+        scene.expectAllRan();
+    }
+
+    private long unknown() {
+        return scene.calls.stream().filter(call -> call.end == ClientEnd.UNKNOWN).count();
+    }
+
     private void workerDies() {
+        scene.computes(FUNCTION, MS / 10);
+        scene.pass(50 * MS);
+        scene.keepBusy(0, FUNCTION, 6 * CALLERS, MS);
         scene.worker(0).crash();
         scene.worker(0).startAgain();
         scene.stopCalling();
-        final long unknown =
-                scene.calls.stream().filter(call -> call.end == ClientEnd.UNKNOWN).count();
-        expect(unknown > SLOTS && unknown <= 2 * SLOTS, unknown + " outcomes are unknown");
+        expect(
+                unknown() > 2 * SLOTS && unknown() <= (1 + PayloadLimits.SUCCESSORS) * SLOTS,
+                unknown() + " outcomes are unknown");
     }
 
     private void clientExpires() {
@@ -238,9 +367,16 @@ final class PipelineScenarios {
         }
     }
 
+    private void crashASandbox(final int unnoticedEnds) {
+        final SimulatedWorker worker = scene.worker(0);
+        if (worker.isResponsive() && !worker.runs().isEmpty()) {
+            worker.sandboxes().crash(worker.runs().get(0), unnoticedEnds);
+        }
+    }
+
     private void injectOne(final SimulationRandom random) {
         final long durationNs = random.between(0, random.perMille(700) ? 40 * MS : 8 * SECOND);
-        switch (random.below(10)) {
+        switch (random.below(12)) {
             case 0, 1 -> breakConnection(durationNs);
             case 2 -> scene.waits(FUNCTION, MS + durationNs);
             case 3 ->
@@ -253,6 +389,8 @@ final class PipelineScenarios {
             case 6 -> client.carryNext(Transfer.any(random));
             case 7 -> scene.scenario.changeLeader(random.between(0, 50 * MS), 0);
             case 8 -> scene.world.payloads.delayTo(client.name(), durationNs);
+            case 9 -> scene.keepBusy(0, FUNCTION, CALLERS, 0);
+            case 10 -> crashASandbox(random.below(3));
             default -> redeploy(random.between(10 * MS, SECOND));
         }
     }

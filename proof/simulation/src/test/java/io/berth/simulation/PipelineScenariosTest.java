@@ -28,6 +28,8 @@ class PipelineScenariosTest {
         assertDoesNotThrow(
                 () ->
                         new PipelineScenarios(Tampering.NONE, seed)
-                                .run("a pipeline with random faults"));
+                                .run(
+                                        "a pipeline with random faults"
+                                                + (seed % 3 == 0 ? "" : PipelineScenarios.AHEAD)));
     }
 }

@@ -63,6 +63,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BusySpinIdleStrategy;
@@ -85,7 +86,11 @@ public final class BerthWorker {
 
     private final SelfRestart restart;
 
-    private BerthWorker(final Path settings, final ProcessLog log) {
+    /** Null if the worker has its process to itself. */
+    private final Companion companion;
+
+    private BerthWorker(final Path settings, final ProcessLog log, final Companion companion) {
+        this.companion = companion;
         restart =
                 new SelfRestart(
                         settings,
@@ -101,26 +106,39 @@ public final class BerthWorker {
             System.err.println("usage: BerthWorker <properties file>");
             System.exit(USAGE);
         }
+        prepareProcess();
+        runAndExit(Path.of(args[0]), null);
+    }
+
+    /** Applies the settings of the JVM that a worker needs. Call it first in a main method. */
+    public static void prepareProcess() {
         SpawnHelper.avoid();
         OpenJars.hold();
-        final ProcessLog log = new ProcessLog(System.err, "berth worker");
         DriverSetup.readOnlyReadableSockets();
         // Netty's leak detector would record a stack trace for every 128th buffer.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
-        final int code;
+    }
+
+    /** Runs the worker until it ends, and then exits the process. {@code companion} may be null. */
+    public static void runAndExit(final Path settings, final Companion companion) {
+        final ProcessLog log = new ProcessLog(System.err, "berth worker");
+        int code = UNEXPECTED;
         try {
-            final Path settings = Path.of(args[0]);
-            code = new BerthWorker(settings, log).run(WorkerContext.load(settings, log));
+            code = new BerthWorker(settings, log, companion).run(WorkerContext.load(settings, log));
         } catch (final WorkerStartException problem) {
             log.accept(problem.getMessage());
-            System.exit(problem.exitCode());
-            return;
+            code = problem.exitCode();
         } catch (final RuntimeException problem) {
             log.accept("did not start: " + problem.toString().lines().findFirst().orElse(""));
-            System.exit(UNEXPECTED);
-            return;
         }
-        System.exit(code);
+        try {
+            if (companion != null) {
+                companion.beforeDrain();
+                companion.beforeExit();
+            }
+        } finally {
+            System.exit(code);
+        }
     }
 
     private int run(final WorkerContext context) {
@@ -163,9 +181,7 @@ public final class BerthWorker {
             agent.countBy(metering.tallies());
             monitor.watch(metering);
             monitor.watch(agent.counters(), meter);
-            if (!context.spins()) {
-                processes.eventLoop().thenAccept(loop -> EpollLoop.offer(driver.cycle(), loop));
-            }
+            connect(context, agent, driver.cycle(), processes, log);
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
@@ -174,11 +190,10 @@ public final class BerthWorker {
                     CallWarmUp warmUp =
                             CallWarmUp.start(
                                     context.warmUp(),
-                                    WorkerCallPath::new,
+                                    () -> new WorkerCallPath(companion != null),
                                     agent.counters()::begun,
                                     log)) {
-                processes.awaitTestSandbox();
-                warmUp.ready().join();
+                finishStart(processes, warmUp);
                 exitCode =
                         work(
                                 driver.cycle(),
@@ -192,6 +207,41 @@ public final class BerthWorker {
             done.countDown();
         }
         return exitCode;
+    }
+
+    /**
+     * Lends the duty cycle to the event loop of the Runtime API, and lets a companion's calls in.
+     */
+    private void connect(
+            final WorkerContext context,
+            final WorkerAgent agent,
+            final DutyCycle cycle,
+            final ProcessSandboxes processes,
+            final ProcessLog log) {
+        if (!context.spins()) {
+            (companion == null
+                            ? processes.eventLoop()
+                            : CompletableFuture.completedStage(companion.loop()))
+                    .thenAccept(loop -> EpollLoop.offer(cycle, loop));
+        }
+        if (companion != null) {
+            agent.serve(
+                    companion.link(),
+                    cycle,
+                    () ->
+                            log.accept(
+                                    "warning: an in-process function shares its heap with the front end, which"
+                                            + " ends if that function exits or fills the heap; set up this host with --separate"));
+            companion.link().open(context.endpoint().told(), cycle::wake);
+        }
+    }
+
+    private void finishStart(final ProcessSandboxes processes, final CallWarmUp warmUp) {
+        processes.awaitTestSandbox();
+        warmUp.ready().join();
+        if (companion != null) {
+            companion.onStarted();
+        }
     }
 
     private static void useTls(final TlsSettings tls) {
@@ -345,10 +395,16 @@ public final class BerthWorker {
             return;
         }
         final boolean byFunction = SandboxHost.haveFunctionsExited();
+        if (companion != null) {
+            companion.beforeDrain();
+        }
         agent.requestDrain();
         try {
             final long drainMs = TimeUnit.NANOSECONDS.toMillis(context.settings().drainNs());
             if (done.await(drainMs + HOOK_MARGIN_MS, TimeUnit.MILLISECONDS)) {
+                if (companion != null) {
+                    companion.beforeExit();
+                }
                 Runtime.getRuntime().halt(byFunction ? ENDED_BY_FUNCTION : exitCode);
             }
         } catch (final InterruptedException ignored) {
@@ -357,7 +413,7 @@ public final class BerthWorker {
         Runtime.getRuntime().halt(UNEXPECTED);
     }
 
-    private static ProcessSandboxes processes(final WorkerContext context, final ProcessLog log) {
+    private ProcessSandboxes processes(final WorkerContext context, final ProcessLog log) {
         HostMemory.ofThisHost()
                 .shortage(context.processes().memoryMb())
                 .ifPresent(line -> log.accept("warning: " + line));
@@ -373,7 +429,8 @@ public final class BerthWorker {
                         context.processes(),
                         () -> new CodeClient(ingress, context::identity),
                         new SecretClient(new AnyNode(ingress, context::identity)),
-                        log)
+                        log,
+                        companion == null ? null : companion.loop())
                 .guardEventStoreOf(new AnyNode(ingress, context::identity));
     }
 }

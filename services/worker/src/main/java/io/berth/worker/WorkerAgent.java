@@ -4,7 +4,9 @@ import io.aeron.Aeron;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
+import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.Login;
+import io.berth.transport.DutyCycle;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.StartProblemText;
 import io.berth.worker.history.History;
@@ -179,18 +181,27 @@ public final class WorkerAgent implements Agent {
         sandboxes.measureBy(meter);
     }
 
+    /**
+     * Serves the clients in this process. {@code onHandler} runs at the first in-process function.
+     */
+    void serve(final LocalWorker clients, final DutyCycle cycle, final Runnable onHandler) {
+        transport.rest = cycle.newRest();
+        payloads.serve(clients);
+        sandboxes.onFirstHandler(onHandler);
+    }
+
     /** Enables metering. Must be called before the first {@link #doWork}. */
     void countBy(final Tallies newTallies) {
         tallies = newTallies;
         protocol.meterBy(tallies);
     }
 
-    @Override
-    public int doWork() {
+    /** Runs the media driver and reads its streams. Returns the work count. */
+    private int pollAeron() {
         final int driven = driver.invoke();
-        long nowNs = clock.nanoTime();
-        int work = link.poll(nowNs);
-        work += introduction.poll(nowNs);
+        final long nowNs = clock.nanoTime();
+        int work = link.poll(nowNs) + introduction.poll(nowNs);
+
         if (aeron.isClosed()) {
             // A closed Aeron client never recovers, so the process must exit.
             throw new IllegalStateException(
@@ -198,11 +209,20 @@ public final class WorkerAgent implements Agent {
                             + " media driver failed");
         }
         work += payloads.poll();
-        nowNs = clock.nanoTime();
+        hasNews |= work > 0;
+        transport.rest.ran(nowNs, driven + work);
+        return driven + work;
+    }
+
+    @Override
+    public int doWork() {
+        final boolean rests = transport.rest.mayContinue(clock.nanoTime()) && link.isSettled();
+        final int work = (rests ? 0 : pollAeron()) + payloads.pollLocal();
+        long nowNs = clock.nanoTime();
         if (meter != null) {
             meter.poll(nowNs, protocol.load());
         }
-        work += sandboxes.poll(nowNs, sandboxListener);
+        final int notices = sandboxes.poll(nowNs, sandboxListener);
         sandboxes.startProblems(teller);
         nowNs = clock.nanoTime();
         if (drainRequested) {
@@ -211,17 +231,18 @@ public final class WorkerAgent implements Agent {
         if (newLabels.get() != null) {
             protocol.relabel(nowNs, newLabels.getAndSet(null));
         }
-        work += protocol.poll(nowNs);
+        final int due = protocol.poll(nowNs);
         if (tallies != null) {
             tallies.poll(nowNs);
         }
-        hasNews |= work > 0;
+        hasNews |= notices + due > 0;
         if (nowNs - publishedNs >= (hasNews ? PUBLISH_INTERVAL_NS : REST_PUBLISH_INTERVAL_NS)) {
             counters.publish(nowNs);
             publishedNs = nowNs;
             hasNews = false;
         }
-        return driven + work;
+        // A result for a client in this process leaves nothing for a further turn.
+        return work + due + (transport.rest.isBusy() ? 1 : rests ? 0 : notices);
     }
 
     /** Returns how long the worker's thread may wait while idle. Worker thread only. */

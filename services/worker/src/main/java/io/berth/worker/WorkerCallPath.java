@@ -1,6 +1,7 @@
 package io.berth.worker;
 
 import io.berth.client.transport.ClientDriver;
+import io.berth.client.transport.LocalWorker;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.StandInLink;
 import io.berth.concurrent.BackgroundThread;
@@ -36,14 +37,19 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
     private final BookedCaller caller;
     private final WorkerAgent agent;
 
-    WorkerCallPath() throws IOException {
+    /**
+     * @param isShared whether a front end may share the process, and call in memory.
+     */
+    WorkerCallPath(final boolean isShared) throws IOException {
         final KeyFile.Entry key = KeyFile.Entry.random(StartingBalancer.NAME, 1);
         final WorkerContext context = contextWith(key);
         driver = ClientDriver.launchOnOneThread(StandInLink.INGRESS, error -> {});
         sandboxes = new ThreadSandboxes();
         cycle = driver.newDutyCycle();
         idle = driver.newPeersStrategy(this::longestWaitNs);
-        caller = new BookedCaller(driver.aeron(), key);
+        final LocalWorker local = new LocalWorker(Runnable::run);
+        local.open(BookedCaller.LOCAL, cycle::wake);
+        caller = new BookedCaller(driver.aeron(), key, isShared ? local : null, cycle::wake);
         try {
             agent =
                     new WorkerAgent(
@@ -61,6 +67,7 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
             CloseHelper.quietCloseAll(sandboxes, driver);
             throw problem;
         }
+        agent.serve(local, cycle, () -> {});
         agent.countBy(Tallies.discarding());
         agent.protocol().admitBy(new AttemptLedger(System::nanoTime));
         EpollLoop.offer(cycle, sandboxes.loop());

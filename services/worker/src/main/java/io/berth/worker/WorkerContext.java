@@ -5,6 +5,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
+import io.berth.config.RelaySetting;
 import io.berth.config.ResponsePorts;
 import io.berth.control.SelfRestart;
 import io.berth.metrics.HttpAddress;
@@ -148,7 +149,9 @@ public record WorkerContext(
                         // A waiting worker serves nothing, which would prolong an outage.
                         WarmUpSettings.read(properties, Duration.ZERO),
                         TlsSettings.read(properties));
-        SelfRestart.isSupervised(properties); // makes its key known
+        // Others use these keys, and reading them makes them known.
+        SelfRestart.isSupervised(properties);
+        RelaySetting.read(properties);
         properties.refuseUnknown("berth.");
         context.requireDriverApart(properties);
         try {

@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class WorkerCallPathTest {
-    @Test
-    void shouldRunCallsUnderSuccessiveBookingsAndEndItsThreads() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRunCallsUnderSuccessiveBookingsAndEndItsThreads(final boolean isShared)
+            throws Exception {
         final List<Thread> threads;
-        try (WorkerCallPath path = new WorkerCallPath()) {
+        try (WorkerCallPath path = new WorkerCallPath(isShared)) {
             for (int slice = 0; slice < 5; slice++) {
                 assertTrue(path.callFor(TimeUnit.MILLISECONDS.toNanos(150)) > 0);
             }

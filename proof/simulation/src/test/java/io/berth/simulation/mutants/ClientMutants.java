@@ -32,8 +32,8 @@ final class ClientMutants {
                     ofClient(
                             "forgets that the payload has left",
                             "15",
-                            "RequestSender",
-                            "slot.payloadLeft |= !slot.call.request.isLarge();",
+                            "Uploads",
+                            "slot.payloadLeft |= isSent && !isChunked;",
                             "",
                             "was told NOT_RUN",
                             scenario("a worker that lives through its grace")),

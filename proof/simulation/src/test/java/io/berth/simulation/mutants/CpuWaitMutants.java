@@ -176,8 +176,8 @@ final class CpuWaitMutants {
                             "never ends a booking for a better sandbox",
                             "58",
                             "Rebalancer",
-                            "hasMoved = true; core.invocations.revoke(booking);",
-                            "",
+                            "hasMoved = true; core.invocations.revoke(booking); } else {",
+                            "} else {",
                             "much better sandbox",
                             judged("a booking whose worker loses its CPU")),
                     ofHeart(

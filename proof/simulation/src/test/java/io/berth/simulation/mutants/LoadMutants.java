@@ -9,7 +9,7 @@ import static io.berth.simulation.mutants.Mutant.ofWorker;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Mistakes in the reports of load and the choices that use them: rules 55, 56 and 59. */
+/** Mistakes in the reports of load and the choices that use them: rules 55, 56, 59 and 71. */
 final class LoadMutants {
     private LoadMutants() {}
 
@@ -246,7 +246,52 @@ final class LoadMutants {
                             "no room is made",
                             judged("a suspect worker beside a full one")));
 
+    private static final List<Mutant> OF_OWN_WORKERS =
+            List.of(
+                    ofHeart(
+                            "grants the newest sandbox although the own worker has one",
+                            "71",
+                            "WarmPool",
+                            "place == Limits.ANY_ZONE ? NONE",
+                            "place >= Limits.ANY_ZONE ? NONE",
+                            "not on the client's own worker",
+                            judged("more callers than the own worker has cores")),
+                    ofHeart(
+                            "starts where the policy says although the own worker is free",
+                            "71",
+                            "WorkerChoice",
+                            "candidate >= 0 && fits(candidate) ? candidate : NONE",
+                            "NONE",
+                            "starts away from the own worker",
+                            judged("more callers than the own worker has cores")),
+                    ofHeart(
+                            "keeps computing calls on a busy own worker",
+                            "71",
+                            "Places",
+                            "core.loads.isBrief(function) && isSameHost(own, other)",
+                            "other != NONE",
+                            "loaded",
+                            judged("more callers than the own worker has cores")),
+                    ofHeart(
+                            "moves a seldom used booking to the own worker",
+                            "71",
+                            "Rebalancer",
+                            "runs >= BUSY_RUNS &&",
+                            "",
+                            "not a valid move|may not move",
+                            judged("a busy booking away from the own worker")),
+                    ofHeart(
+                            "leaves a busy booking away from the own worker",
+                            "71",
+                            "Rebalancer",
+                            "runs >= BUSY_RUNS &&",
+                            "runs < 0 &&",
+                            "stays away from the own worker",
+                            judged("a busy booking away from the own worker")));
+
     static List<Mutant> all() {
-        return Stream.of(OF_REPORTS, OF_CHOICES, OF_STARTS).flatMap(List::stream).toList();
+        return Stream.of(OF_REPORTS, OF_CHOICES, OF_STARTS, OF_OWN_WORKERS)
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.berth.simulation.mutants;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -153,11 +154,17 @@ class MutantsTest {
 
     /** Takes a second, and so tells at once which mutants a change of the code has outdated. */
     @Test
-    void shouldFindTheTextOfEachMistakeOnce() throws IOException {
+    void shouldFindTheTextOfEachMistakeOnce() {
         final Path root = Path.of(System.getProperty("basedir", "."), "../..");
-        for (final Mutant mutant : Mutants.all()) {
-            MutantCompiler.mutate(mutant, Files.readString(root.resolve(mutant.file())));
-        }
+        assertAll(
+                Mutants.all().stream()
+                        .map(
+                                mutant ->
+                                        () ->
+                                                MutantCompiler.mutate(
+                                                        mutant,
+                                                        Files.readString(
+                                                                root.resolve(mutant.file())))));
     }
 
     @Test

@@ -42,7 +42,7 @@ final class WorkerMutants {
                             "lets a run go on past its time limit",
                             "21",
                             "SandboxSupervisor",
-                            "deadlines.set(slot, nowNs + run.timeoutNs());",
+                            "deadlines.set(slot, timeoutFromNs + run.timeoutNs());",
                             "",
                             "run past its timeout",
                             scenario("runs past their time limit")),

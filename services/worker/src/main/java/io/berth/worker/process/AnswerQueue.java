@@ -1,7 +1,6 @@
 package io.berth.worker.process;
 
 import io.berth.transport.ShortWrites;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -68,13 +67,31 @@ final class AnswerQueue {
         gatherHeld();
     }
 
-    /** Puts a large event into the oldest reserved position and writes it without a copy. */
-    ChannelFuture fill(final ProcessRun run, final RuntimeAnswer head, final ByteBuf payload) {
+    /** Gives up the oldest reserved position, because its event was sent ahead. */
+    void skip() {
         held.remove();
-        flush();
-        channel.write(Unpooled.wrappedBuffer(head.head()));
-        final ChannelFuture written = channel.writeAndFlush(payload);
-        follow(written, 1, List.of(run));
+        gatherHeld();
+    }
+
+    /** Puts a large event into the oldest reserved position, and writes it at once. */
+    ChannelFuture fill(
+            final ProcessRun run,
+            final RuntimeAnswer head,
+            final byte[] payload,
+            final int length) {
+        held.remove();
+        gatheredRuns.add(run);
+        gathered.add(head.head());
+        final ChannelFuture written;
+        if (length == payload.length) {
+            gathered.add(payload);
+            written = write();
+        } else {
+            gathered.add(head.body());
+            write();
+            written = channel.writeAndFlush(Unpooled.wrappedBuffer(payload, 0, length));
+            follow(written, 0, List.of(run));
+        }
         if (head.isLast()) {
             written.addListener(ChannelFutureListener.CLOSE);
         }

@@ -3,6 +3,7 @@ package io.berth.worker.process;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.LogSettings;
 import io.berth.code.Manifest;
+import io.berth.code.RuntimeChoice;
 import io.berth.isolation.GuestSpec;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
  *     payloads unchanged and gets time to close.
  * @param extensions the paths of the external extensions.
  * @param initializationType {@code on-demand} or {@code provisioned-concurrency}.
+ * @param printsDirectly whether no wrapper can delay the runtime's output on its way to the worker.
  */
 record FunctionTraits(
         boolean isHandler,
@@ -21,7 +23,8 @@ record FunctionTraits(
         List<String> extensions,
         LogSettings logging,
         String initializationType,
-        InvokedArns arns) {
+        InvokedArns arns,
+        boolean printsDirectly) {
     static final String ON_DEMAND = "on-demand";
 
     static FunctionTraits of(final Manifest manifest, final GuestSpec guest) {
@@ -32,6 +35,8 @@ record FunctionTraits(
                 guest.extensions(),
                 manifest.options().logging(),
                 guest.environment().getOrDefault("AWS_LAMBDA_INITIALIZATION_TYPE", ON_DEMAND),
-                new InvokedArns(manifest.region()));
+                new InvokedArns(manifest.region()),
+                !manifest.isImage()
+                        && guest.environment().getOrDefault(RuntimeChoice.WRAPPER, "").isBlank());
     }
 }

@@ -21,6 +21,13 @@ import java.util.regex.Pattern;
 final class GuestOutput {
     private static final byte[] NOTHING = {};
     private static final int PIPE_BYTES = 64 << 10;
+
+    /**
+     * This many reads take all that a pipe held, even if the function has enlarged it to Linux's
+     * limit.
+     */
+    private static final int MAX_READS = 20;
+
     private static final int START_BYTES = 4 << 10;
     private static final long FLOOD_PAUSE_MS = 5;
     private static final long LONGEST_PAUSE_MS = 50;
@@ -42,6 +49,7 @@ final class GuestOutput {
     private final class Source {
         private final InputStream pipe;
         private final String type;
+        private final CallMarks marks = new CallMarks(this::take);
         private LineFilter lines;
 
         /** The unfiltered tail during initialisation. */
@@ -58,14 +66,17 @@ final class GuestOutput {
             }
         }
 
-        void drain() {
+        /** Returns whether the pipe may hold more. */
+        boolean drain() {
             try {
-                final int count = Math.min(pipe.available(), PIPE_BYTES);
+                final int count = marks.isAtMark() ? 0 : Math.min(pipe.available(), PIPE_BYTES);
                 if (count > 0) {
-                    take(pipe.readNBytes(count));
+                    marks.add(pipe.readNBytes(count), count == PIPE_BYTES);
                 }
+                return count == PIPE_BYTES;
             } catch (final IOException ignored) {
                 // The process has exited, and its exit is reported separately.
+                return false;
             }
         }
 
@@ -129,6 +140,21 @@ final class GuestOutput {
         if (runtime.lines != null) {
             runtime.lines.flush();
         }
+    }
+
+    CallMarks marks() {
+        return runtime.marks;
+    }
+
+    /**
+     * Reads what the runtime has printed so far, and returns whether it has marked a waiting call.
+     */
+    boolean findsMark() {
+        int reads = 1;
+        while (runtime.drain() && reads < MAX_READS) {
+            reads++;
+        }
+        return runtime.marks.isAtMark();
     }
 
     /** Reads the output of a sandbox that has ended. */

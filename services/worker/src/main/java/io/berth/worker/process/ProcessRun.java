@@ -46,10 +46,28 @@ final class ProcessRun {
     /** Why the run was interrupted, or null if it was not. */
     FunctionError interruption;
 
+    /**
+     * The payload of a run that was sent ahead, kept in case the bootstrap drops it. Otherwise
+     * null.
+     */
+    byte[] event;
+
+    /** The number by which the bootstrap names a run that was sent ahead. */
+    long key;
+
     private String traceId;
 
     ProcessRun(final Run run) {
         this.run = run;
+    }
+
+    /**
+     * Takes a payload that is not lent. Lambda's runtimes get an empty object in place of nothing.
+     */
+    byte[] takeEvent(final FunctionTraits function) {
+        final byte[] payload = event == null ? run.takePayload() : event;
+        event = null;
+        return payload.length > 0 || function.isHandler() ? payload : new byte[] {'{', '}'};
     }
 
     /** Returns the trace ID, which is the same for the runtime, extensions and telemetry. */

@@ -183,6 +183,11 @@ final class ProcessSandbox implements ActiveSandbox, Metered {
     }
 
     @Override
+    public boolean takesRunsAhead() {
+        return session.takesRunsAhead();
+    }
+
+    @Override
     public void interrupt(final Run run) {
         loop.execute(() -> session.interrupt(run));
     }

@@ -59,6 +59,7 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
     private static final long TEST_LIMIT_S = 10;
 
     private final ProcessSettings settings;
+    private final EventLoop sharedLoop;
     private final Supplier<CodeSource> source;
     private final Consumer<String> log;
     private final Runtimes runtimes;
@@ -100,12 +101,15 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
      * sandbox in the background if the worker offers a runtime.
      *
      * @param log receives log lines, from any thread.
+     * @param sharedLoop the event loop for the Runtime API, or null to start one.
      */
     public ProcessSandboxes(
             final ProcessSettings settings,
             final Supplier<CodeSource> source,
             final SecretSource secretSource,
-            final Consumer<String> log) {
+            final Consumer<String> log,
+            final EventLoop sharedLoop) {
+        this.sharedLoop = sharedLoop;
         secrets = new SandboxSecrets(secretSource, SECRETS_INTERVAL);
         this.settings = settings;
         this.source = source;
@@ -279,7 +283,8 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                     Launchers.open(
                             settings.isolation(),
                             settings.makeDirectory().resolve(SandboxDirectory.GUESTS),
-                            line -> log.accept("warning: " + line));
+                            line -> log.accept("warning: " + line),
+                            sharedLoop);
         }
         return launcher;
     }

@@ -59,6 +59,12 @@ final class RuntimeAnswers {
             lines.append("\r\nLambda-Runtime-Client-Context: ")
                     .append(ascii(given.clientContext()));
         }
+        if (event.event != null) {
+            lines.append("\r\nBerth-Ahead: ")
+                    .append(event.key)
+                    .append(' ')
+                    .append(run.beginByNs() / 1_000);
+        }
         return RuntimeAnswer.of(lines.append("\r\n"), payload);
     }
 

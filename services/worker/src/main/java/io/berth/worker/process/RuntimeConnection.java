@@ -6,7 +6,6 @@ import io.berth.worker.extension.Extensions;
 import io.berth.worker.protocol.PayloadLoan;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -49,6 +48,12 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
     private boolean hasPermit;
     private boolean keepsAlive;
     private boolean isFlushScheduled;
+
+    /** Whether runs are sent ahead on this connection. */
+    private boolean isAhead;
+
+    /** Whether the runtime has its next call, so that responses can wait for a later event. */
+    private boolean hasNextCall;
 
     /** True if an extension is waiting here for an event. */
     private boolean isExtension;
@@ -102,12 +107,32 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
         flushEvents();
     }
 
+    /** Sends a run's event before the runtime has asked for it. */
+    void deliverAhead(final ProcessRun run) {
+        isAhead = true;
+        run.event = run.takeEvent(session.function());
+        answers.add(event(run, run.event, run.event.length));
+        flushSoon();
+    }
+
+    /** Takes the oldest request to {@code /next} as answered by an event that was sent ahead. */
+    void skipEvent() {
+        hasNextCall = true;
+        answers.skip();
+    }
+
+    boolean isOpen() {
+        return channel.isActive();
+    }
+
+    /** A write to a runtime that has exited must not discard the results that it has sent. */
+    void readToTheEnd() {
+        channel.config().setAutoClose(false);
+    }
+
     /** Sends an event with a large payload, and returns the borrowed buffer once it is written. */
     void deliver(final ProcessRun run, final PayloadLoan loan) {
-        answers.fill(
-                        run,
-                        event(run, new byte[0], loan.length()),
-                        Unpooled.wrappedBuffer(loan.open(), 0, loan.length()))
+        answers.fill(run, event(run, new byte[0], loan.length()), loan.open(), loan.length())
                 .addListener(sent -> loan.giveBack());
         flushEvents();
     }
@@ -122,7 +147,13 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
     private void flushEvents() {
         if (session.spec().slots() == 1) {
             answers.flush();
-        } else if (!isFlushScheduled) {
+        } else {
+            flushSoon();
+        }
+    }
+
+    private void flushSoon() {
+        if (!isFlushScheduled) {
             isFlushScheduled = true;
             channel.eventLoop()
                     .execute(
@@ -171,10 +202,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
         final ProcessRun run = session.runs().find(result.requestId());
         final RuntimeAnswer refusal = answerWithoutReading(run, true);
         if (refusal == null) {
-            run.contentType = RuntimeDecoder.JSON;
-            run.result = result.body();
-            run.resultBytes = run.result.length;
-            session.runs().answered(run, null);
+            session.runs().answered(run, RuntimeDecoder.JSON, result.body());
         }
         answer(refusal == null ? RuntimeAnswers.ACCEPTED : refusal);
     }
@@ -205,12 +233,14 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
 
     private boolean admitsRequest(final boolean isKeepAlive) {
         // Limit pending responses. Each slot needs two: one for its result and one for /next.
-        if (isExtension || answers.size() >= 2 * session.spec().slots() + SPARE_ANSWERS) {
+        final int calls = isAhead ? 2 * (1 + PayloadLimits.SUCCESSORS) : session.spec().slots();
+        if (isExtension || answers.size() >= 2 * calls + SPARE_ANSWERS) {
             close();
             return false;
         }
         session.countRequest();
         keepsAlive = isKeepAlive;
+        hasNextCall = false;
         return true;
     }
 
@@ -338,7 +368,7 @@ final class RuntimeConnection extends ChannelInboundHandlerAdapter implements Ex
     /** Defers the flush while {@code /next} is pending, so one wake-up delivers both responses. */
     @Override
     public void channelReadComplete(final ChannelHandlerContext context) {
-        if (!answers.awaitsEvent()) {
+        if (!answers.awaitsEvent() && !hasNextCall) {
             answers.flush();
         }
     }

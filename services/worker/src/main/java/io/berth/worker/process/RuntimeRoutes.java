@@ -19,6 +19,8 @@ final class RuntimeRoutes {
                     RuntimeRoutes::nextCall,
                     "POST /2018-06-01/runtime/init/error",
                     RuntimeRoutes::initError,
+                    "POST /berth/dropped",
+                    RuntimeRoutes::dropped,
                     "GET /2018-06-01/ping",
                     request -> RuntimeAnswers.OK,
                     "POST " + EXTENSION + "register",
@@ -76,8 +78,25 @@ final class RuntimeRoutes {
     }
 
     private static RuntimeAnswer nextCall(final Request request) {
+        final String clock = request.header("Berth-Clock");
+        if (clock != null) {
+            request.session.offersToRunAhead(request.connection, numberIn(clock));
+        }
         request.connection.next();
         return null;
+    }
+
+    /**
+     * Takes a bootstrap's notice that it has dropped a call that was sent ahead. It has no
+     * response.
+     */
+    private static RuntimeAnswer dropped(final Request request) {
+        request.session.runs().dropped(numberIn(new String(request.body, UTF_8)));
+        return null;
+    }
+
+    private static long numberIn(final String text) {
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
     }
 
     private static RuntimeAnswer initError(final Request request) {

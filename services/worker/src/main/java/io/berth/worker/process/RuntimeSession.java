@@ -40,6 +40,10 @@ final class RuntimeSession implements Extensions.Host {
     private static final long CLOSE_GRACE_MS = 500;
 
     private static final long IDLE_POLL_MS = 20;
+
+    /** How long the end of a sandbox waits until its last results have been read. */
+    private static final int LAST_RESULTS_MS = 100;
+
     private static final int SPARE_CONNECTIONS = 16;
     private static final int CONNECTIONS_PER_EXTENSION = 4;
 
@@ -81,6 +85,7 @@ final class RuntimeSession implements Extensions.Host {
     private PlatformLog platform;
     private SessionRuns runs;
     private int requests;
+    private volatile boolean takesRunsAhead;
 
     // These stay null in a sandbox that has no extensions.
     private Extensions extensions;
@@ -158,7 +163,7 @@ final class RuntimeSession implements Extensions.Host {
         if (guest.extensions() != null) {
             watch(guest.extensions());
         }
-        guest.end().thenAcceptAsync(this::ended, loop);
+        guest.end().thenAcceptAsync(end -> exited(end, LAST_RESULTS_MS), loop);
         if (state == State.LAUNCHING) {
             state = State.INITIALISING;
             List.copyOf(connections).forEach(RuntimeConnection::startReading);
@@ -459,6 +464,14 @@ final class RuntimeSession implements Extensions.Host {
         }
     }
 
+    private void exited(final GuestEnd end, final int patienceMs) {
+        if (patienceMs > 0 && isReady() && runs.awaitsLastResults()) {
+            loop.schedule(() -> exited(end, patienceMs - 1), 1, TimeUnit.MILLISECONDS);
+        } else {
+            ended(end);
+        }
+    }
+
     private void ended(final GuestEnd end) {
         output.drainAll();
         final FunctionError exit = FunctionError.ended(end, spec.memoryMb());
@@ -522,6 +535,26 @@ final class RuntimeSession implements Extensions.Host {
             fail(error);
         }
         return isInitialising;
+    }
+
+    /** Accepts the offer if the bootstrap shares the worker's clock, which a micro-VM does not. */
+    void offersToRunAhead(final RuntimeConnection connection, final long clockUs) {
+        final long ageUs = System.nanoTime() / 1_000 - clockUs;
+        if (state == State.INITIALISING
+                && function.printsDirectly()
+                && spec.slots() == 1
+                && extensions == null
+                && ageUs >= 0
+                && ageUs <= start.elapsedNs() / 1_000) {
+            connection.readToTheEnd();
+            runs.sendAheadTo(connection);
+            takesRunsAhead = true;
+        }
+    }
+
+    /** Any thread may call this. */
+    boolean takesRunsAhead() {
+        return takesRunsAhead;
     }
 
     void next(final RuntimeConnection connection) {

@@ -48,6 +48,7 @@ final class SessionRuns {
     private final Deque<ProcessRun> answered = new ArrayDeque<>();
     private final Deque<RuntimeConnection> waiting = new ArrayDeque<>();
     private final List<Run> untilRuntimeExit = new ArrayList<>();
+    private final RunsAhead ahead;
     private byte[] outputOfStart;
     private long idleSinceNs;
 
@@ -69,6 +70,7 @@ final class SessionRuns {
         this.guest = guest;
         this.output = output;
         this.platform = platform;
+        ahead = new RunsAhead(loop, output, notices, this::collect, this::endIfAllAreInterrupted);
     }
 
     boolean isEmpty() {
@@ -100,15 +102,21 @@ final class SessionRuns {
 
     void add(final Run run) {
         final String given = run.attributes().requestId();
-        if (!isUsableId(given) || runs.containsKey(given)) {
+        if (!isUsableId(given) || runs.containsKey(given) || ahead.holds(given)) {
             final ThreadLocalRandom random = ThreadLocalRandom.current();
             run.requestId(new UUID(random.nextLong(), random.nextLong()).toString());
         }
         final ProcessRun added = new ProcessRun(run);
-        runs.put(run.requestId(), added);
-        queued.add(added);
-        log.begin(run);
-        deliver();
+        if (run.ticket() == 0) {
+            runs.put(run.requestId(), added);
+            queued.add(added);
+            log.begin(run);
+            deliver();
+        } else if (session.isReady() && extensions == null) {
+            ahead.add(added);
+        } else {
+            notices.leftOut(run);
+        }
     }
 
     /** Runtimes put the request id into URL paths unescaped, so it must be URL-safe. */
@@ -156,7 +164,7 @@ final class SessionRuns {
                 return;
             }
         }
-        if (interruption != null) {
+        if (interruption != null && !ahead.isUndecided()) {
             session.endInterrupted(interruption);
         }
     }
@@ -171,6 +179,62 @@ final class SessionRuns {
         deliver();
     }
 
+    /** Lets runs wait in the bootstrap that is on this connection. */
+    void sendAheadTo(final RuntimeConnection connection) {
+        ahead.connection = connection;
+    }
+
+    /** Ends the runs whose results the bootstrap has put into the marks of their successors. */
+    void collect() {
+        while (ahead.connection != null
+                && !runs.isEmpty()
+                && session.isReady()
+                && takeMarkedResult(current())) {
+            ahead.connection.next();
+            output.marks().pass(0);
+        }
+    }
+
+    private boolean takeMarkedResult(final ProcessRun run) {
+        final byte[] result =
+                run.state == State.DELIVERED && output.findsMark()
+                        ? output.marks().takeResult()
+                        : null;
+        if (result != null) {
+            answered(run, RuntimeDecoder.JSON, result);
+        }
+        return result != null;
+    }
+
+    /** Returns the run of a sandbox that has one slot, or null. */
+    private ProcessRun current() {
+        return runs.isEmpty() ? null : runs.values().iterator().next();
+    }
+
+    /** Whether a runtime that has exited may have left results of its runs in its connection. */
+    boolean awaitsLastResults() {
+        return !runs.isEmpty() && ahead.connection != null && ahead.connection.isOpen();
+    }
+
+    /**
+     * The bootstrap has dropped this run and those behind it. If it counts as begun, it is sent
+     * again.
+     */
+    void dropped(final long key) {
+        collect();
+        final ProcessRun current = current();
+        if (current != null
+                && current.state == State.DELIVERED
+                && current.event != null
+                && current.key == key) {
+            ahead.leaveOut();
+            current.state = State.QUEUED;
+            queued.add(current);
+            ahead.connection.next();
+            endIfAllAreInterrupted();
+        }
+    }
+
     void closed(final RuntimeConnection connection) {
         waiting.removeIf(connection::equals);
     }
@@ -180,13 +244,29 @@ final class SessionRuns {
             final ProcessRun run = queued.poll();
             // After a stall the run may be past its deadline, and its slot reassigned.
             if (run.interruption == null && run.run.remainingNs() > 0) {
-                session.resetRequestCount();
-                run.state = State.DELIVERED;
-                platform.started(run);
+                start(run);
                 run.isWithExtensions = extensions != null && tellExtensions(run);
+                ahead.onDelivered(run, waiting.peek());
                 hand(run, waiting.pop());
             }
         }
+    }
+
+    private void start(final ProcessRun run) {
+        session.resetRequestCount();
+        run.state = State.DELIVERED;
+        if (run.event == null) {
+            platform.started(run);
+        }
+    }
+
+    /** Makes a run that waited in the sandbox the current one. */
+    private void follow(final ProcessRun run) {
+        runs.put(run.run.requestId(), run);
+        log.begin(run.run);
+        platform.started(run);
+        start(run);
+        output.marks().pass(run.run.ticket());
     }
 
     private boolean tellExtensions(final ProcessRun run) {
@@ -208,12 +288,8 @@ final class SessionRuns {
     private void hand(final ProcessRun run, final RuntimeConnection to) {
         final PayloadLoan loan = run.run.takeLoan();
         if (loan == null) {
-            final byte[] payload = run.run.takePayload();
-            to.deliver(
-                    run,
-                    payload.length > 0 || session.function().isHandler()
-                            ? payload
-                            : new byte[] {'{', '}'});
+            to.deliver(run, run.takeEvent(session.function()));
+
         } else {
             to.deliver(run, loan);
         }
@@ -221,6 +297,9 @@ final class SessionRuns {
 
     /** Returns the run with this request id that has no outcome yet, or null. */
     ProcessRun find(final String requestId) {
+        if (!ahead.isEmpty() && !runs.containsKey(requestId)) {
+            collect();
+        }
         final ProcessRun run = runs.get(requestId);
         return run == null || run.state == State.CONCLUDED ? null : run;
     }
@@ -241,6 +320,14 @@ final class SessionRuns {
         }
     }
 
+    /** Takes a run's whole result. */
+    void answered(final ProcessRun run, final String contentType, final byte[] result) {
+        run.contentType = contentType;
+        run.result = result;
+        run.resultBytes = result.length;
+        answered(run, null);
+    }
+
     /** Fails a run because the connection that carried its payload or result broke. */
     void cut(final ProcessRun run, final String type, final String message) {
         run.isCut = run.state != State.ANSWERED;
@@ -254,6 +341,7 @@ final class SessionRuns {
         final long nowNs = loop.ticker().nanoTime();
         for (final ProcessRun run : List.copyOf(answered)) {
             if (session.isReady()
+                    && ahead.isEmpty()
                     && nowNs - run.answeredNs
                             > (run.error == null && !run.isDying
                                     ? RESULT_GRACE_NS
@@ -267,10 +355,15 @@ final class SessionRuns {
     private void finish(final ProcessRun run) {
         output.drainRuntime();
         conclude(run, null);
+        final ProcessRun next = ahead.next(run);
         if (run.isWithExtensions) {
             notices.runAnswered(run.run);
         } else {
             release(run);
+        }
+        if (next != null) {
+            follow(next);
+            waiting.pop().skipEvent();
         }
     }
 
@@ -325,9 +418,20 @@ final class SessionRuns {
     List<Run> removeAll(final FunctionError cause) {
         final List<Run> last = new ArrayList<>();
         for (final ProcessRun run : List.copyOf(runs.values())) {
+            takeMarkedResult(run);
             abort(run, cause);
             last.add(run.run);
+            ProcessRun current = run;
+            while (ahead.isFirstMarked()) {
+                current = ahead.next(current);
+                follow(current);
+                output.drainAll();
+                takeMarkedResult(current);
+                abort(current, cause);
+                last.add(current.run);
+            }
         }
+        ahead.clear();
         runs.clear();
         return last;
     }
@@ -351,5 +455,6 @@ final class SessionRuns {
             run.end(false, over.error.body(), over.error.type(), tail);
         }
         over.result = null;
+        over.event = null;
     }
 }

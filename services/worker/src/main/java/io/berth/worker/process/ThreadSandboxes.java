@@ -3,6 +3,7 @@ package io.berth.worker.process;
 import io.berth.client.warmup.StandInLink;
 import io.berth.code.LogSettings;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.transport.EventLoops;
 import io.berth.worker.sandbox.ActiveSandbox;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;
@@ -13,13 +14,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -34,13 +31,10 @@ public final class ThreadSandboxes implements ActiveSandbox.Starter, AutoCloseab
                     List.of(),
                     LogSettings.TEXT,
                     FunctionTraits.ON_DEMAND,
-                    InvokedArns.DEFAULT);
+                    InvokedArns.DEFAULT,
+                    true);
 
-    private final EventLoopGroup loops =
-            new MultiThreadIoEventLoopGroup(
-                    1,
-                    new DefaultThreadFactory("berth-warm-up-api", true),
-                    Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    private final EventLoopGroup loops = EventLoops.open(1, "berth-warm-up-api");
 
     public EventLoop loop() {
         return loops.next();

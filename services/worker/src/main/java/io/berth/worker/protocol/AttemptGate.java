@@ -25,6 +25,20 @@ public interface AttemptGate {
         return null;
     }
 
+    /**
+     * Admits an attempt before it is sent ahead to its sandbox. Until {@link #unreserve}, look-ups
+     * find the request running. Returns false if {@link #admit} would refuse it.
+     */
+    default boolean reserve(final long request, final int attempt, final long roster) {
+        return true;
+    }
+
+    /** Like {@link #admit}, for a reserved attempt that has begun. */
+    default void admitReserved(final long token, final long request, final int version) {}
+
+    /** Ends a reservation, because its attempt has begun or is back from its sandbox. */
+    default void unreserve(final long request) {}
+
     /** Called for each part that a run streams to its caller. */
     default void onStreamed(final long token, final byte[] part) {}
 

@@ -112,7 +112,7 @@ final class BookingEnds {
         registration.counts.bookedRuns++;
         booking.occupiedNs += ranNs + CpuLoad.HANDOVER_NS;
         use.ended(booking, end, ranNs);
-        if (booking.state != Booking.State.OPEN) {
+        if (booking.state != Booking.State.OPEN && !booking.slot.isFollowed) {
             lastWord(
                     booking,
                     end == RunEnd.TIMED_OUT

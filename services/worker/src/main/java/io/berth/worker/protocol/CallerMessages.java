@@ -8,6 +8,7 @@ import io.berth.schemas.payload.ResultAckDecoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Decodes and dispatches the messages that callers send to the worker. */
 final class CallerMessages {
@@ -35,7 +36,8 @@ final class CallerMessages {
             final long replyTo,
             final DirectBuffer buffer,
             final int offset,
-            final int length) {
+            final int length,
+            final byte[] lent) {
         switch (structure.templateOf(buffer, offset, length)) {
             case RunDecoder.TEMPLATE_ID -> {
                 input.wrap(run.wrapAndApplyHeader(buffer, offset, header));
@@ -49,7 +51,11 @@ final class CallerMessages {
                     return false;
                 }
                 input.wrap(run.wrapAndApplyHeader(buffer, inner, header)).open = open;
+                if (lent != null) {
+                    input.transferred(new UnsafeBuffer(lent));
+                }
                 admission.onRun(nowNs, replyTo, run, input);
+                input.wrap(run); // drops the reference to a lent payload
             }
             case ResultAckDecoder.TEMPLATE_ID -> {
                 ack.wrapAndApplyHeader(buffer, offset, header);

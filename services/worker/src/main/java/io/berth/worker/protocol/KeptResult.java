@@ -7,7 +7,12 @@ import io.berth.wire.ResultAttributes;
 final class KeptResult {
     static final byte[] EMPTY = new byte[0];
 
-    long key;
+    /** The number of a booked run, or 0. */
+    long run;
+
+    /** The kept result of an earlier run under the same token, or null. */
+    KeptResult previous;
+
     long replyTo;
     long invocationId;
     long token;
@@ -18,7 +23,7 @@ final class KeptResult {
     int callerVersion;
     int cpuShare;
 
-    /** The result, or the text of a function error; at most 65,536 bytes. */
+    /** The result, or the text of a function error; at most 65,536 bytes unless it is lent. */
     byte[] body = EMPTY;
 
     ResultAttributes attributes = ResultAttributes.NONE;

@@ -4,30 +4,72 @@ import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import java.util.Arrays;
 
-/** Receives the output of runs, enforces the caller's size limit, and streams or buffers it. */
-final class ResultIntake {
+/**
+ * Receives the events of sandboxes. It enforces the caller's size limit on the output of a run, and
+ * streams or buffers it.
+ */
+final class ResultIntake implements SandboxListener {
     private final Registration registration;
+    private final HeldSandboxes table;
 
     private final SandboxSupervisor supervisor;
     private final ResultSender deliveries;
+    private final Successors successors;
 
     ResultIntake(
             final Registration registration,
+            final HeldSandboxes table,
             final SandboxSupervisor supervisor,
-            final ResultSender deliveries) {
+            final ResultSender deliveries,
+            final Successors successors) {
+        this.successors = successors;
         this.registration = registration;
+        this.table = table;
 
         this.supervisor = supervisor;
         this.deliveries = deliveries;
     }
 
-    void onAttributes(final RunSlot slot, final long token, final ResultAttributes attributes) {
+    @Override
+    public void onSandboxStarted(final long nowNs, final long sandboxId) {
+        supervisor.started(nowNs, sandboxId);
+    }
+
+    @Override
+    public void onSandboxStartFailed(final long nowNs, final long sandboxId) {
+        supervisor.startFailed(nowNs, sandboxId);
+    }
+
+    @Override
+    public void onSandboxEnding(final long sandboxId) {
+        supervisor.ending(sandboxId);
+    }
+
+    @Override
+    public void onSandboxStopped(final long nowNs, final long sandboxId) {
+        supervisor.stopped(nowNs, sandboxId);
+    }
+
+    @Override
+    public void onResultAttributes(
+            final long sandboxId,
+            final int index,
+            final long token,
+            final ResultAttributes attributes) {
+        final RunSlot slot = table.slot(sandboxId, index);
         if (runs(slot, token) && !attributes.isHeldBack()) {
             slot.output.attributes = attributes;
         }
     }
 
-    void onPart(final long nowNs, final RunSlot slot, final long token, final byte[] part) {
+    @Override
+    public void onResultPart(
+            final long nowNs,
+            final long sandboxId,
+            final int index,
+            final long token,
+            final byte[] part) {
+        final RunSlot slot = table.slot(sandboxId, index);
         if (!runs(slot, token) || slot.cause != RunSlot.Cause.NONE || part.length == 0) {
             return;
         }
@@ -52,12 +94,51 @@ final class ResultIntake {
         }
     }
 
+    @Override
+    public void onRunFollowed(final long sandboxId, final long ticket) {
+        final RunSlot slot = table.slot(sandboxId, 0);
+        if (slot != null && slot.isRunning() && Successors.isNext(slot, ticket)) {
+            slot.isFollowed = true;
+        } else {
+            registration.counts.ignored++;
+        }
+    }
+
+    @Override
+    public void onRunLeftOut(final long sandboxId, final long ticket) {
+        final RunSlot slot = table.slot(sandboxId, 0);
+        if (slot != null) {
+            successors.takeBack(slot, ticket);
+        }
+    }
+
+    /** Ends a run. If its sandbox has taken the next one, the slot is never seen idle. */
+    @Override
+    public void onRunEnded(
+            final long nowNs,
+            final long sandboxId,
+            final int index,
+            final long token,
+            final boolean returned,
+            final byte[] last) {
+        final RunSlot slot = table.slot(sandboxId, index);
+        if (slot == null || slot.runningToken != token || token == 0) {
+            registration.counts.ignored++;
+            return;
+        }
+        supervisor.runEnded(nowNs, slot, returned, onLast(slot, token, returned, last));
+        if (slot.isFollowed) {
+            successors.promote(nowNs, slot);
+        }
+    }
+
     /**
      * Handles a run's final output.
      *
      * @return the whole result, or the last part of a stream.
      */
-    byte[] onLast(final RunSlot slot, final long token, final boolean returned, final byte[] last) {
+    private byte[] onLast(
+            final RunSlot slot, final long token, final boolean returned, final byte[] last) {
         if (!runs(slot, token) || slot.cause != RunSlot.Cause.NONE) {
             return last;
         }
@@ -79,12 +160,15 @@ final class ResultIntake {
     }
 
     /** Responds to the caller of a run that keeps its slot, unless that has been done. */
-    void onAnswer(
+    @Override
+    public void onRunAnswered(
             final long nowNs,
-            final RunSlot slot,
+            final long sandboxId,
+            final int index,
             final long token,
             final boolean returned,
             final byte[] last) {
+        final RunSlot slot = table.slot(sandboxId, index);
         if (runs(slot, token) && !slot.answered) {
             final RunSlot.Cause interruption = slot.cause;
             supervisor.answered(nowNs, slot, returned, onLast(slot, token, returned, last));

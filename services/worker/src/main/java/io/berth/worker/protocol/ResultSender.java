@@ -101,7 +101,8 @@ final class ResultSender {
         } else if (delivery != null && result.end != RunEnd.FAILED) {
             drop(delivery); // a timeout or cancellation does not wait for the reader
             return;
-        } else if (result.body.length > PayloadLimits.INLINE) {
+        } else if (result.body.length > PayloadLimits.INLINE
+                && (slot.output.wantsStream || !registration.output.isLocal(result.replyTo))) {
             delivery = new Delivery(slot);
             delivery.bytes = result.body;
             delivery.length = result.body.length;

@@ -6,6 +6,7 @@ import io.berth.schemas.payload.ResultEncoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.Crc32c;
 import io.berth.wire.Downgrade;
+import io.berth.wire.PayloadLimits;
 import io.berth.wire.ResultAttributes;
 import io.berth.wire.StructureCheck;
 import java.util.ArrayDeque;
@@ -15,9 +16,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Keeps results by token, independently of sandboxes; for a booking, only the last two (rules 43
- * and 65). A result stays until it is acknowledged, expires, or is evicted as the oldest above the
- * budget.
+ * Keeps results by token, independently of sandboxes; for a booking, only those that its client may
+ * await (rules 43 and 65). A result stays until it is acknowledged, expires, or is evicted as the
+ * oldest above the budget.
  */
 final class ResultStore {
     /** The bytes charged per result besides its body, so that empty results are limited too. */
@@ -37,7 +38,10 @@ final class ResultStore {
     private final Registration registration;
     private final LoadTracker load;
     private final Downgrade downgrade = new Downgrade(StructureCheck.payload());
+
+    /** The newest result of each token. */
     private final Long2ObjectHashMap<KeptResult> byToken = new Long2ObjectHashMap<>();
+
     private final ArrayDeque<KeptResult> waiting = new ArrayDeque<>();
     private final ArrayDeque<KeptResult> batch = new ArrayDeque<>();
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
@@ -50,6 +54,7 @@ final class ResultStore {
     private KeptResult newest;
     private KeptResult free;
     private long bytes;
+    private int count;
     private int unsent;
     private long batchDueNs;
 
@@ -68,21 +73,20 @@ final class ResultStore {
     }
 
     int size() {
-        return byToken.size();
+        return count;
     }
 
     boolean allSent() {
         return unsent == 0;
     }
 
-    /** {@code run} is the number of a booked run, or 0. The result may be that of another run. */
+    /** {@code run} is the number of a booked run, or 0. Returns null if the result is not kept. */
     KeptResult find(final long token, final long run) {
-        return byToken.get(keyOf(token, run));
-    }
-
-    /** Gives two consecutive runs of a booking different keys. Tokens are positive. */
-    private static long keyOf(final long token, final long run) {
-        return run % 2 == 0 ? token : -token;
+        KeptResult result = byToken.get(token);
+        while (result != null && result.run > run) {
+            result = result.previous;
+        }
+        return result != null && result.run == run ? result : null;
     }
 
     /** Stores a run's outcome and sends it to the caller. */
@@ -92,7 +96,7 @@ final class ResultStore {
         result.replyTo = slot.replyTo;
         result.invocationId = slot.invocationId;
         result.token = slot.runningToken;
-        result.key = keyOf(result.token, slot.runNumber());
+        result.run = slot.runNumber();
         result.sequence = slot.sequence;
         result.requestSlot = slot.requestSlot;
         result.durationNs = nowNs - slot.begunNs;
@@ -106,11 +110,13 @@ final class ResultStore {
                 result.token, result.invocationId, result.durationNs, end, result.attributes, body);
         deliveries.conclude(nowNs, slot, result);
         result.expiresNs = nowNs + registration.settings.resultKeptNs();
+        result.previous = byToken.put(result.token, result);
+        count++;
         append(result);
         while (bytes > registration.settings.resultBudgetBytes() && oldest != result) {
             drop(oldest);
         }
-        if (Successors.waitsFor(slot) && mayWait(result)) {
+        if (Successors.waitFor(slot) && mayWait(result)) {
             // The caller must get the result in time to send another run before the successor ends.
             if (batch.isEmpty()) {
                 batchDueNs = nowNs + Math.min(BATCH_NS, result.durationNs / 2);
@@ -124,6 +130,7 @@ final class ResultStore {
     private boolean mayWait(final KeptResult result) {
         return result.end == RunEnd.COMPLETED
                 && result.delivery == null
+                && !registration.output.isLocal(result.replyTo)
                 && batch.size() < MAX_BATCH
                 && registration.output.hasRoomFor(result.replyTo);
     }
@@ -139,11 +146,11 @@ final class ResultStore {
 
     /** Sends the batch. It must precede every other response, to keep responses in order. */
     int sendBatch() {
-        final int count = batch.size();
+        final int sent = batch.size();
         while (!batch.isEmpty()) {
             offer(batch.remove());
         }
-        return count;
+        return sent;
     }
 
     /** Selects the attributes to send. An error type goes to every caller that can decode it. */
@@ -174,10 +181,11 @@ final class ResultStore {
         offer(result);
     }
 
-    /** Whether back pressure still holds the result of the booking's previous run. */
+    /** Whether back pressure or a transfer still holds the result of the booking's previous run. */
     boolean wouldOvertake(final long token, final long run) {
-        final KeptResult previous = unsent == 0 ? null : find(token, run - 1);
-        return previous != null && previous.unsent && previous.sequence == run - 1;
+        final KeptResult previous =
+                unsent == 0 && deliveries.isEmpty() || run < 2 ? null : find(token, run - 1);
+        return previous != null && (previous.unsent || previous.delivery != null);
     }
 
     private void offer(final KeptResult result) {
@@ -197,21 +205,23 @@ final class ResultStore {
     }
 
     private boolean send(final KeptResult result) {
+        final boolean isLent = result.body.length > PayloadLimits.INLINE;
+        final byte[] body = isLent ? KeptResult.EMPTY : result.body;
         message.wrapAndApplyHeader(buffer, 0, header)
                 .invocationId(result.invocationId)
                 .token(result.token)
                 .sequence(result.sequence)
                 .durationNs(result.durationNs)
-                .checksum(crc.compute(result.body))
+                .checksum(crc.compute(body))
                 .requestSlot(result.requestSlot)
                 .end(result.end)
                 .cpuShare(result.cpuShare)
                 .availableCpu(load.available)
                 .cpuDemand(Math.min(load.demand(), Integer.MAX_VALUE))
-                .putBody(result.body, 0, result.body.length);
+                .putBody(body, 0, body.length);
         final int length = downgrade.to(result.callerVersion, buffer, message.limit());
         final ResultAttributes attributes = result.attributes;
-        if (attributes == ResultAttributes.NONE && result.transferLength == 0) {
+        if (attributes == ResultAttributes.NONE && result.transferLength == 0 && !isLent) {
             return registration.output.sendToCaller(result.replyTo, buffer, length);
         }
         close.wrapAndApplyHeader(closeBuffer, 0, header)
@@ -220,25 +230,28 @@ final class ResultStore {
                 .contentType(attributes.contentType())
                 .errorType(attributes.errorType())
                 .putLogTail(attributes.logTail(), 0, attributes.logTail().length);
-        return registration.output.sendToCaller(result.replyTo, closeBuffer, close.limit());
+        return isLent
+                ? registration.output.lendToCaller(
+                        result.replyTo, closeBuffer, close.limit(), result.body)
+                : registration.output.sendToCaller(result.replyTo, closeBuffer, close.limit());
     }
 
     void acknowledge(final long invocationId, final long token) {
-        for (int run = 0; run < 2; run++) {
-            final KeptResult result = find(token, run);
-            if (result != null && result.invocationId == invocationId) {
-                remove(result);
-            }
+        final KeptResult result = byToken.get(token);
+        if (result != null && result.invocationId == invocationId) {
+            acknowledgeBefore(token, Long.MAX_VALUE);
         }
     }
 
     /** Discards the results of a booking's runs before this one. */
     void acknowledgeBefore(final long token, final long firstAwaited) {
-        for (int run = 0; run < 2; run++) {
-            final KeptResult result = find(token, run);
-            if (result != null && result.sequence < firstAwaited) {
+        KeptResult result = byToken.get(token);
+        while (result != null) {
+            final KeptResult previous = result.previous;
+            if (result.run < firstAwaited) {
                 remove(result);
             }
+            result = previous;
         }
     }
 
@@ -267,7 +280,7 @@ final class ResultStore {
 
     private void append(final KeptResult result) {
         bytes += sizeOf(result);
-        byToken.put(result.key, result);
+
         result.older = newest;
         result.newer = null;
         if (newest == null) {
@@ -283,6 +296,7 @@ final class ResultStore {
             sendBatch();
         }
         unlink(result);
+        unindex(result);
         if (result.delivery != null) {
             deliveries.drop(result.delivery);
         }
@@ -297,12 +311,27 @@ final class ResultStore {
         free = result;
     }
 
+    private void unindex(final KeptResult result) {
+        count--;
+        KeptResult later = byToken.get(result.token);
+        if (later != result) {
+            while (later.previous != result) {
+                later = later.previous;
+            }
+            later.previous = result.previous;
+        } else if (result.previous == null) {
+            byToken.remove(result.token);
+        } else {
+            byToken.put(result.token, result.previous);
+        }
+    }
+
     private static int sizeOf(final KeptResult result) {
         return result.body.length + result.attributes.logTail().length + OVERHEAD;
     }
 
     private void unlink(final KeptResult result) {
-        byToken.remove(result.key);
+
         bytes -= sizeOf(result);
         if (result.older == null) {
             oldest = result.newer;

@@ -72,7 +72,7 @@ final class RunAdmission {
         this.verifier = verifier;
         this.events = events;
         this.results = results;
-        successors = new Successors(this, results);
+        successors = new Successors(registration, this, supervisor, results);
         this.table = table;
         this.supervisor = supervisor;
         this.bookings = bookings;
@@ -130,6 +130,10 @@ final class RunAdmission {
             final RunSlot slot) {
         final Booking booking = slot.booking;
         final long number = run.sequence();
+        if (booking.state != Booking.State.OVER) {
+            results.acknowledgeBefore(
+                    run.token(), isPipelined(run) ? number - PayloadLimits.SUCCESSORS : number);
+        }
         if (number > booking.lastRun) {
             onNewRun(nowNs, replyTo, run, input, slot);
         } else if (answerKept(replyTo, run)) {
@@ -141,25 +145,41 @@ final class RunAdmission {
         }
     }
 
+    /** While runs wait, a later one gets no verdict, which would apply to them too. */
     private void onNewRun(
             final long nowNs,
             final long replyTo,
             final RunDecoder run,
             final RunInput input,
             final RunSlot slot) {
+        if (run.sequence() <= slot.booking.returnedRun || !Successors.waitFor(slot)) {
+            onTurn(nowNs, replyTo, run, input, slot);
+        } else if (isPipelined(run) && mayWait(input)) {
+            successors.add(nowNs, replyTo, run, input, slot);
+        }
+    }
+
+    /** Starts, queues, refuses or returns a run that has no waiting run before it. */
+    void onTurn(
+            final long nowNs,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput input,
+            final RunSlot slot) {
         final Booking booking = slot.booking;
-        final boolean isPipelined = run.isPipelined() == BooleanType.TRUE;
-        if (run.sequence() <= booking.returnedRun || isPipelined && !mayFollow(run, input, slot)) {
+        if (run.sequence() <= booking.returnedRun
+                || isPipelined(run) && !mayFollow(run, input, slot)) {
             giveBack(replyTo, run, booking);
             return;
         }
-        if (isPipelined && slot.isRunning()) {
+        if (isPipelined(run) && slot.isRunning()) {
             successors.add(nowNs, replyTo, run, input, slot);
             return;
         }
+
         final RefuseReason refusal = refusalFor(nowNs, run, slot);
         if (refusal == RefuseReason.NONE) {
-            results.acknowledgeBefore(run.token(), isPipelined ? booking.lastRun : run.sequence());
+
             admit(nowNs, replyTo, run, input, slot);
         } else {
             bookings.end(booking);
@@ -173,28 +193,18 @@ final class RunAdmission {
         return (previous == null || !previous.unsent)
                 && run.sequence() == slot.booking.lastRun + 1
                 && slot.output.undelivered == 0
-                && !input.isAwaited()
-                && input.payloadLength() <= PayloadLimits.PIPELINED;
+                && mayWait(input);
     }
 
-    /** Starts, refuses or returns a successor, unless a resent copy of it has started. */
-    void onWaitOver(
-            final long nowNs,
-            final long replyTo,
-            final RunDecoder run,
-            final RunInput input,
-            final RunSlot slot) {
-        if (!isOfItsBooking(run, slot) || run.sequence() <= slot.booking.lastRun) {
-            return;
-        }
-        if (slot.isRunning()) {
-            giveBack(replyTo, run, slot.booking);
-        } else {
-            onNewRun(nowNs, replyTo, run, input, slot);
-        }
+    private static boolean mayWait(final RunInput input) {
+        return !input.isAwaited() && input.payloadLength() <= PayloadLimits.PIPELINED;
     }
 
-    private void giveBack(final long replyTo, final RunDecoder run, final Booking booking) {
+    private static boolean isPipelined(final RunDecoder run) {
+        return run.isPipelined() == BooleanType.TRUE;
+    }
+
+    void giveBack(final long replyTo, final RunDecoder run, final Booking booking) {
         booking.returnedRun = Math.max(booking.returnedRun, run.sequence());
         send(replyTo, status(run, RunState.RETURNED));
     }
@@ -213,10 +223,15 @@ final class RunAdmission {
             send(replyTo, wanted(arrivals.open(nowNs, replyTo, slot, input.open, run)));
             return;
         }
-        final boolean takesChunks = input.open != null || registration.output.takesChunks(replyTo);
-        slot.output.begin(input, takesChunks, registration.settings.maxPayloadLength());
+        prepare(replyTo, input, slot);
         supervisor.begin(nowNs, slot, replyTo, run, input);
         arrivals.end(slot);
+    }
+
+    /** Prepares the slot for the output of its next run. */
+    void prepare(final long replyTo, final RunInput input, final RunSlot slot) {
+        final boolean takesChunks = input.open != null || registration.output.takesChunks(replyTo);
+        slot.output.begin(input, takesChunks, registration.settings.maxPayloadLength());
     }
 
     /** Whether a run under the same booking has already started in this slot. */
@@ -247,9 +262,7 @@ final class RunAdmission {
 
     private boolean answerKept(final long replyTo, final RunDecoder run) {
         final KeptResult kept = results.find(run.token(), isBooked(run) ? run.sequence() : 0);
-        if (kept == null
-                || kept.invocationId != run.invocationId()
-                || isBooked(run) && kept.sequence != run.sequence()) {
+        if (kept == null || kept.invocationId != run.invocationId()) {
             return false;
         }
         registration.counts.repeats++;

@@ -34,7 +34,9 @@ public final class RunInput {
         return this;
     }
 
-    /** Switches to a reassembled payload, which starts at index 0 of an array-backed buffer. */
+    /**
+     * Switches to a reassembled or lent payload, which starts at index 0 of an array-backed buffer.
+     */
     void transferred(final DirectBuffer whole) {
         payload = whole;
         offset = 0;
@@ -83,12 +85,23 @@ public final class RunInput {
         return open != null && open.wantsStream() == BooleanType.TRUE;
     }
 
+    boolean wantsLogTail() {
+        return open != null && open.wantsLogTail() == BooleanType.TRUE;
+    }
+
+    /**
+     * Whether the run is an attempt of an SDK request, which the {@link AttemptGate} must admit.
+     */
+    boolean isAttempt() {
+        return open != null && open.attempt() >= 1;
+    }
+
     /** Decodes the call's attributes; {@link CallAttributes#NONE} itself for a plain Run. */
     public CallAttributes attributes() {
         if (open == null) {
             return CallAttributes.NONE;
         }
-        final boolean wantsLogTail = open.wantsLogTail() == BooleanType.TRUE;
+        final boolean wantsLogTail = wantsLogTail();
         final CallAttributes.Attempt identity =
                 new CallAttributes.Attempt(open.identity(), open.roster(), open.attempt());
         open.sbeRewind().skipRun();

@@ -2,6 +2,7 @@ package io.berth.worker.protocol;
 
 import io.berth.schemas.payload.RefuseReason;
 import io.berth.schemas.payload.RunEnd;
+import java.util.ArrayList;
 
 /** A concurrency slot of a sandbox, which holds at most one run (rule 29). */
 final class RunSlot extends Timed {
@@ -24,8 +25,14 @@ final class RunSlot extends Timed {
     /** The incoming chunked payload, or null. */
     Arrival arrival;
 
-    /** It is created for the first pipelined run. */
-    Successors.Successor successor;
+    /** The pipelined runs that wait, with consecutive numbers from the booking's next one. */
+    final ArrayList<Successors.Successor> successors = new ArrayList<>(0);
+
+    /** Whether {@link Successors} polls this slot. */
+    boolean isListed;
+
+    /** Whether the sandbox has taken the first successor, which begins as the current run ends. */
+    boolean isFollowed;
 
     /** The highest token that has started a run, been refused or been revoked. */
     long lastToken;

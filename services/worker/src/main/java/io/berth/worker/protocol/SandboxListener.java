@@ -52,6 +52,12 @@ public interface SandboxListener {
             final boolean returned,
             final byte[] result) {}
 
+    /** The sandbox has taken this run, which was sent ahead. The end of the current run follows. */
+    default void onRunFollowed(final long sandboxId, final long ticket) {}
+
+    /** This run, which was sent ahead, will never begin. Nor will those behind it. */
+    default void onRunLeftOut(final long sandboxId, final long ticket) {}
+
     /**
      * A run has finished completely.
      *

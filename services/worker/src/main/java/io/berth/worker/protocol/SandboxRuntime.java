@@ -33,6 +33,25 @@ public interface SandboxRuntime {
      */
     void run(RunDecoder run, RunInput input);
 
+    /** Whether the sandbox has one slot, and accepts {@link #runAhead}. */
+    default boolean takesRunsAhead(final long sandboxId) {
+        return false;
+    }
+
+    /**
+     * Sends a run to the sandbox behind the previous run of its booking (rule 65). It may begin
+     * only if that run ends by {@code beginByNs}. The runtime then reports {@link
+     * SandboxListener#onRunFollowed}. The run never begins after {@link
+     * SandboxListener#onRunLeftOut}, or if the run before it ends without a follower.
+     *
+     * @param ticket identifies this sending, and is higher than every earlier one.
+     */
+    default void runAhead(
+            final RunDecoder run, final RunInput input, final long ticket, final long beginByNs) {}
+
+    /** Confirms that the run with this ticket is now the current one of its slot. */
+    default void runFollows(final long sandboxId, final long ticket) {}
+
     /**
      * Acknowledges bytes passed to {@link SandboxListener#onResultPart}, so that the run may write
      * that many more. Only streaming runtimes need this.

@@ -22,7 +22,7 @@ final class SandboxSupervisor {
     private static final long SHUTDOWN_NS = 2_000_000_000L;
 
     private final Registration registration;
-    private final SandboxRuntime runtime;
+    final SandboxRuntime runtime;
     private final EventSender events;
     private final ResultStore results;
     private final HeldSandboxes table;
@@ -166,8 +166,40 @@ final class SandboxSupervisor {
             final long replyTo,
             final RunDecoder run,
             final RunInput input) {
-        slot.lastToken = run.token();
-        slot.lastRefusal = io.berth.schemas.payload.RefuseReason.NONE;
+        occupy(nowNs, slot, replyTo, run, nowNs);
+        if (!input.isAttempt() || admits(nowNs, slot, input.open)) {
+            runtime.run(run, input);
+        }
+    }
+
+    /** Like {@link #begin}, for a run that was sent ahead and admitted only until {@code dueNs}. */
+    void follow(
+            final long nowNs,
+            final RunSlot slot,
+            final long replyTo,
+            final RunDecoder run,
+            final RunInput input,
+            final long dueNs) {
+        occupy(nowNs, slot, replyTo, run, nowNs - dueNs < 0 ? nowNs : dueNs);
+        if (input.isAttempt()) {
+            final long request = input.open.identity();
+            registration.gate.admitReserved(run.token(), request, slot.sandbox.publishedVersion);
+            registration.observer.onAttempt(run.token(), request, input.open.attempt());
+        }
+    }
+
+    private void occupy(
+            final long nowNs,
+            final RunSlot slot,
+            final long replyTo,
+            final RunDecoder run,
+            final long timeoutFromNs) {
+        slot.isFollowed = false;
+        // A newer token may have been refused or revoked while the run waited in its sandbox.
+        if (run.token() >= slot.lastToken) {
+            slot.lastToken = run.token();
+            slot.lastRefusal = io.berth.schemas.payload.RefuseReason.NONE;
+        }
         slot.runningToken = run.token();
         slot.invocationId = run.invocationId();
         slot.sequence = run.sequence();
@@ -183,14 +215,11 @@ final class SandboxSupervisor {
         slot.sandbox.running++;
         runningCount++;
         registration.counts.begun++;
-        deadlines.set(slot, nowNs + run.timeoutNs());
+        deadlines.set(slot, timeoutFromNs + run.timeoutNs());
         if (BookingMark.isBooking(run.payloadLength())) {
             bookings.began(nowNs, slot, run);
         }
         registration.observer.onBegun(run, slot.sandbox.functionId);
-        if (input.open == null || input.open.attempt() < 1 || admits(nowNs, slot, input.open)) {
-            runtime.run(run, input);
-        }
     }
 
     private boolean admits(final long nowNs, final RunSlot slot, final OpenRunDecoder open) {
@@ -225,20 +254,11 @@ final class SandboxSupervisor {
     }
 
     void runEnded(
-            final long nowNs,
-            final long sandboxId,
-            final int sandboxSlot,
-            final long token,
-            final boolean returned,
-            final byte[] result) {
-        final RunSlot slot = table.slot(sandboxId, sandboxSlot);
-        if (slot == null || slot.runningToken != token || token == 0) {
-            registration.counts.ignored++;
-            return;
-        }
+            final long nowNs, final RunSlot slot, final boolean returned, final byte[] result) {
+
         end(nowNs, slot, returned, result == null ? KeptResult.EMPTY : result);
         final Sandbox sandbox = slot.sandbox;
-        if (sandbox.stopRequested && sandbox.running == 0) {
+        if (sandbox.stopRequested && sandbox.running == 0 && !slot.isFollowed) {
             handStopOver(nowNs, sandbox);
         }
     }
@@ -263,12 +283,12 @@ final class SandboxSupervisor {
                     slot.runningToken,
                     nowNs - slot.begunNs);
         }
-        count(end);
+        registration.counts.count(end);
         // A retry that the gate held back has not run, and its first attempt is already counted.
         if (slot.output.attributes != ResultAttributes.HELD_BACK) {
             slot.sandbox.tally.onRan(end, nowNs - slot.begunNs);
         }
-        slot.sandbox.spent |= slot.stuck || end == RunEnd.TIMED_OUT;
+        slot.sandbox.spent |= slot.stuck || end == RunEnd.TIMED_OUT && !slot.isFollowed;
         if (slot.stuck) {
             slot.stuck = false;
             stuckRuns--;
@@ -561,16 +581,6 @@ final class SandboxSupervisor {
             case DRAIN -> "the worker was stopped".getBytes(StandardCharsets.UTF_8);
             case CANCEL, TIME_LIMIT, STOP -> KeptResult.EMPTY;
         };
-    }
-
-    private void count(final RunEnd end) {
-        final WorkerCounts counts = registration.counts;
-        switch (end) {
-            case COMPLETED -> counts.completed++;
-            case TIMED_OUT -> counts.timedOut++;
-            case CANCELLED -> counts.cancelled++;
-            default -> counts.failed++;
-        }
     }
 
     private void event(

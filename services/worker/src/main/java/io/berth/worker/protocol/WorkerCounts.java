@@ -1,5 +1,7 @@
 package io.berth.worker.protocol;
 
+import io.berth.schemas.payload.RunEnd;
+
 /** A worker's counters. They are plain fields, read and written only by the worker's thread. */
 public final class WorkerCounts {
     /** Valid tokens that reached a slot whose earlier token had not ended; must stay 0. */
@@ -61,4 +63,13 @@ public final class WorkerCounts {
 
     /** Results dropped before they were acknowledged. */
     public long resultsDropped;
+
+    void count(final RunEnd end) {
+        switch (end) {
+            case COMPLETED -> completed++;
+            case TIMED_OUT -> timedOut++;
+            case CANCELLED -> cancelled++;
+            default -> failed++;
+        }
+    }
 }

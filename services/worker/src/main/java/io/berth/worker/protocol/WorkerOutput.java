@@ -35,6 +35,20 @@ public interface WorkerOutput {
      */
     boolean sendToCaller(long replyTo, DirectBuffer message, int length);
 
+    /** Whether the caller is in this process, so that it can borrow a large result. */
+    default boolean isLocal(final long replyTo) {
+        return false;
+    }
+
+    /**
+     * Like {@link #sendToCaller}, and passes a large result by reference to a caller that {@link
+     * #isLocal}.
+     */
+    default boolean lendToCaller(
+            final long replyTo, final DirectBuffer message, final int length, final byte[] result) {
+        return true;
+    }
+
     /** Whether the caller reads schema version 2, so that its result may come in chunks. */
     default boolean takesChunks(final long replyTo) {
         return false;

@@ -15,7 +15,6 @@ import io.berth.schemas.protocol.StopSandboxDecoder;
 import io.berth.schemas.protocol.WorkerAckDecoder;
 import io.berth.schemas.protocol.WorkerUnknownDecoder;
 import io.berth.schemas.protocol.WorkerWelcomeDecoder;
-import io.berth.wire.ResultAttributes;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
@@ -28,7 +27,7 @@ import org.agrona.DirectBuffer;
  * <p>Pass in each incoming message, and call {@link #poll} in every duty cycle to send and resend
  * messages. Invalid arguments are counted and ignored; no message from a peer causes an exception.
  */
-public final class WorkerProtocol implements SandboxListener {
+public final class WorkerProtocol implements ForwardingListener {
     private static final long RETRY_REJECTED_NS = 1_000_000_000L;
 
     /** The minimum time between two incarnations. */
@@ -114,7 +113,9 @@ public final class WorkerProtocol implements SandboxListener {
                         bookings,
                         random);
         callers = new CallerMessages(admission, results);
-        intake = new ResultIntake(registration, supervisor, results.deliveries);
+        intake =
+                new ResultIntake(
+                        registration, table, supervisor, results.deliveries, admission.successors);
         reports = new ReportSender(registration, events, table);
         resync = new Resync(registration, events, bookings);
         filter = new CommandFilter(registration, resync);
@@ -298,7 +299,20 @@ public final class WorkerProtocol implements SandboxListener {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (!callers.read(nowNs, replyTo, buffer, offset, length)) {
+        onCallerMessage(nowNs, replyTo, buffer, offset, length, null);
+    }
+
+    /**
+     * Handles a message from a caller in this process. {@code lent} is its large payload, or null.
+     */
+    public void onCallerMessage(
+            final long nowNs,
+            final long replyTo,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final byte[] lent) {
+        if (!callers.read(nowNs, replyTo, buffer, offset, length, lent)) {
             onMalformed();
         }
     }
@@ -311,63 +325,8 @@ public final class WorkerProtocol implements SandboxListener {
     // ---- from the sandboxes
 
     @Override
-    public void onSandboxStarted(final long nowNs, final long sandboxId) {
-        supervisor.started(nowNs, sandboxId);
-    }
-
-    @Override
-    public void onSandboxStartFailed(final long nowNs, final long sandboxId) {
-        supervisor.startFailed(nowNs, sandboxId);
-    }
-
-    @Override
-    public void onSandboxStopped(final long nowNs, final long sandboxId) {
-        supervisor.stopped(nowNs, sandboxId);
-    }
-
-    @Override
-    public void onSandboxEnding(final long sandboxId) {
-        supervisor.ending(sandboxId);
-    }
-
-    @Override
-    public void onRunAnswered(
-            final long nowNs,
-            final long sandboxId,
-            final int sandboxSlot,
-            final long token,
-            final boolean returned,
-            final byte[] result) {
-        intake.onAnswer(nowNs, table.slot(sandboxId, sandboxSlot), token, returned, result);
-    }
-
-    @Override
-    public void onRunEnded(
-            final long nowNs,
-            final long sandboxId,
-            final int sandboxSlot,
-            final long token,
-            final boolean returned,
-            final byte[] result) {
-        final byte[] last =
-                intake.onLast(table.slot(sandboxId, sandboxSlot), token, returned, result);
-        supervisor.runEnded(nowNs, sandboxId, sandboxSlot, token, returned, last);
-    }
-
-    @Override
-    public void onResultAttributes(
-            final long sandboxId, final int slot, final long token, final ResultAttributes said) {
-        intake.onAttributes(table.slot(sandboxId, slot), token, said);
-    }
-
-    @Override
-    public void onResultPart(
-            final long nowNs,
-            final long sandboxId,
-            final int slot,
-            final long token,
-            final byte[] part) {
-        intake.onPart(nowNs, table.slot(sandboxId, slot), token, part);
+    public SandboxListener listener() {
+        return intake;
     }
 
     // ---- from the process

@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
@@ -41,6 +42,9 @@ public final class AttemptLedger implements AttemptGate {
 
     /** Used only by the worker's thread, so that runs without a request identity need no lock. */
     private final Long2ObjectHashMap<OpenRun> byToken = new Long2ObjectHashMap<>();
+
+    /** Counts the attempts of each request that wait in sandboxes, and so may have begun. */
+    private final Long2LongCounterMap reserved = new Long2LongCounterMap(0);
 
     private long streamRoom;
     private long workerId;
@@ -104,10 +108,30 @@ public final class AttemptLedger implements AttemptGate {
                             memberMs())
                     .toBytes(EMPTY);
         }
+        admitReserved(token, request, version);
+        return null;
+    }
+
+    @Override
+    public synchronized boolean reserve(final long request, final int attempt, final long roster) {
+        if (marks.get(request) > attempt || roster < joinedRoster) {
+            return false;
+        }
+        reserved.incrementAndGet(request);
+        return true;
+    }
+
+    @Override
+    public synchronized void admitReserved(
+            final long token, final long request, final int version) {
         final OpenRun run = new OpenRun(request, version);
         byToken.put(token, run);
         byRequest.put(request, run);
-        return null;
+    }
+
+    @Override
+    public synchronized void unreserve(final long request) {
+        reserved.decrementAndGet(request);
     }
 
     @Override
@@ -182,6 +206,9 @@ public final class AttemptLedger implements AttemptGate {
         final OpenRun run = byRequest.get(look.request());
         if (run != null) {
             run.isAwaited = true;
+            return sighting(Kind.RUNNING, EMPTY);
+        }
+        if (reserved.containsKey(look.request())) {
             return sighting(Kind.RUNNING, EMPTY);
         }
         final long place = ended.get(look.request());

@@ -11,8 +11,16 @@ public interface ActiveSandbox {
         ActiveSandbox start(SandboxSpec spec, NoticeQueue notices, RunLog output);
     }
 
-    /** Starts a run. The sandbox must have reported its start, and the run's slot must be free. */
+    /**
+     * Starts a run. The sandbox must have reported its start, and the run's slot must be free
+     * unless the run has a {@link Run#ticket}.
+     */
     void run(Run run);
+
+    /** Whether runs may wait in the sandbox (rule 65). */
+    default boolean takesRunsAhead() {
+        return false;
+    }
 
     /** Interrupts a run, which may have finished already. */
     void interrupt(Run run);

@@ -138,6 +138,20 @@ public final class NoticeQueue {
                 });
     }
 
+    /** Reports that a run that was sent ahead will never begin, nor will those behind it. */
+    public void leftOut(final Run run) {
+        add(
+                new Notice() {
+                    @Override
+                    void deliver(
+                            final long nowNs,
+                            final SandboxListener listener,
+                            final LongConsumer gone) {
+                        listener.onRunLeftOut(run.sandboxId, run.ticket());
+                    }
+                });
+    }
+
     /** Reports a finished run. Must be called after {@link Run#end}. */
     public void runEnded(final Run run) {
         add(run);

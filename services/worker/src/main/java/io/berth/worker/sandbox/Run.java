@@ -27,11 +27,16 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     volatile Thread sleeper;
 
     private final long placedId;
-    private final long invocationId;
+    private final boolean isBooked;
     private final long timeoutNs;
-    private final long begunNs = System.nanoTime();
+    private final long number;
     private final CallAttributes attributes;
+    private long begunNs = System.nanoTime();
     private String requestId;
+
+    /** Null unless the run is sent ahead or has a follower, which keeps other runs small. */
+    private Link link;
+
     private byte[] payload;
 
     /** The borrowed buffer of a large payload, or null if {@link #payload} holds a copy. */
@@ -42,13 +47,23 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     private byte[] result;
     private ResultAttributes resultAttributes = ResultAttributes.NONE;
 
+    /** A run's place among the runs that wait in a sandbox. */
+    private static final class Link {
+        private long ticket;
+        private long beginByNs;
+
+        /** The ticket of the run that the sandbox takes next, or 0. */
+        private long follower;
+    }
+
     Run(final RunDecoder run, final RunInput input) {
         sandboxId = run.sandboxId();
         slot = run.sandboxSlot();
         token = run.token();
         placedId = run.invocationId();
-        invocationId = idOf(run);
+        isBooked = BookingMark.isBooking(run.payloadLength());
         timeoutNs = run.timeoutNs();
+        number = run.sequence();
         attributes = input.attributes();
         requestId = attributes.requestId();
         loan = input.lendPayload();
@@ -56,16 +71,10 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
     }
 
     /** Derives a distinct ID for each run of a booking, since they share one invocation ID. */
-    private static long idOf(final RunDecoder run) {
-        final boolean isFirst = !BookingMark.isBooking(run.payloadLength()) || run.sequence() == 1;
-        return isFirst
-                ? run.invocationId()
-                : Long.MIN_VALUE
-                        | SplitMix.mix(run.invocationId() + run.sequence() * SplitMix.STEP);
-    }
-
     public long invocationId() {
-        return invocationId;
+        return !isBooked || number == 1
+                ? placedId
+                : Long.MIN_VALUE | SplitMix.mix(placedId + number * SplitMix.STEP);
     }
 
     @Override
@@ -75,7 +84,7 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
 
     @Override
     public String requestId() {
-        return requestId.isEmpty() ? Long.toString(invocationId) : requestId;
+        return requestId.isEmpty() ? Long.toString(invocationId()) : requestId;
     }
 
     /** Replaces the request ID that the caller supplied. */
@@ -90,6 +99,36 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
 
     public CallAttributes attributes() {
         return attributes;
+    }
+
+    void sendAhead(final long ticket, final long beginByNs) {
+        link = new Link();
+        link.ticket = ticket;
+        link.beginByNs = beginByNs;
+    }
+
+    /** Returns the number that identifies a run that is sent ahead, or 0 for any other run. */
+    public long ticket() {
+        return link == null ? 0 : link.ticket;
+    }
+
+    /** Returns the time by which a run that is sent ahead must begin. */
+    public long beginByNs() {
+        return link.beginByNs;
+    }
+
+    /** Whether this run comes directly after the other one in their booking. */
+    public boolean follows(final Run other) {
+        return token == other.token && number == other.number + 1;
+    }
+
+    /** Begins a run that was sent ahead. Must be called before this run's end is reported. */
+    public void passTo(final Run next) {
+        link = link == null ? new Link() : link;
+        link.follower = next.ticket();
+        final long nowNs = System.nanoTime();
+        // The run was admitted only until then, so a stall must not extend its timeout.
+        next.begunNs = nowNs - next.beginByNs() < 0 ? nowNs : next.beginByNs();
     }
 
     /** Returns the time since the run began. */
@@ -159,6 +198,9 @@ public final class Run extends NoticeQueue.Notice implements LoggedCall {
 
     @Override
     void deliver(final long nowNs, final SandboxListener listener, final LongConsumer gone) {
+        if (link != null && link.follower != 0) {
+            listener.onRunFollowed(sandboxId, link.follower);
+        }
         listener.onRunEnded(nowNs, sandboxId, slot, token, returned, takeResult(listener));
     }
 

@@ -11,7 +11,9 @@ import io.berth.worker.protocol.RunInput;
 import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.SandboxRuntime;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -40,9 +42,10 @@ public final class SandboxHost implements SandboxRuntime {
     private boolean hasHandedOver;
     private String lastEndedHandler;
     private LoadMeter meter;
+    private Runnable onHandler = () -> {};
 
-    /** A sandbox with the newest run of each slot. */
-    private record Held(String name, ActiveSandbox sandbox, Run[] runs) {
+    /** A sandbox with the newest run of each slot, and the runs that were sent ahead to it. */
+    private record Held(String name, ActiveSandbox sandbox, Run[] runs, Queue<Run> ahead) {
         boolean has(final int slot, final long token) {
             return runs[slot] != null && runs[slot].token == token;
         }
@@ -72,6 +75,11 @@ public final class SandboxHost implements SandboxRuntime {
                 (spec, queue, output) ->
                         new HandlerSandbox(spec, queue, output, codeDirectory, log).start();
         this.processes = processes;
+    }
+
+    /** Runs the task when the first in-process function starts. */
+    public void onFirstHandler(final Runnable task) {
+        onHandler = task;
     }
 
     /** Enables CPU measurement for the sandboxes that start from now on. */
@@ -151,11 +159,17 @@ public final class SandboxHost implements SandboxRuntime {
                     spec, StartProblem.of(spec, true, "kind " + kind + " is not supported"));
             return;
         }
+        if (starter == handlers) {
+            onHandler.run();
+            onHandler = () -> {};
+        }
         final RunLog output =
                 new RunLog(spec, logs == null ? null : logs.open(spec.name(), spec.functionId()));
         try {
             final ActiveSandbox sandbox = starter.start(spec, notices, output);
-            active.put(spec.id(), new Held(spec.name(), sandbox, new Run[spec.slots()]));
+            active.put(
+                    spec.id(),
+                    new Held(spec.name(), sandbox, new Run[spec.slots()], new ArrayDeque<>(0)));
             if (sandbox instanceof Metered metered) {
                 watch(spec, metered);
             }
@@ -202,6 +216,7 @@ public final class SandboxHost implements SandboxRuntime {
         if (held != null) {
             final Run begun = new Run(run, input);
             held.runs[begun.slot] = begun;
+            held.ahead.clear();
             if (held.sandbox instanceof HandlerSandbox handler) {
                 handler.run(begun, relay);
                 hasHandedOver = true;
@@ -212,6 +227,33 @@ public final class SandboxHost implements SandboxRuntime {
             synthetic.run(run, input);
         } else {
             notices.stopped(sandboxId);
+        }
+    }
+
+    @Override
+    public boolean takesRunsAhead(final long sandboxId) {
+        final Held held = active.get(sandboxId);
+        return held != null && held.sandbox.takesRunsAhead();
+    }
+
+    @Override
+    public void runAhead(
+            final RunDecoder run, final RunInput input, final long ticket, final long beginByNs) {
+        if (meter != null) {
+            meter.onRun();
+        }
+        final Held held = active.get(run.sandboxId());
+        final Run waiting = new Run(run, input);
+        waiting.sendAhead(ticket, beginByNs);
+        held.ahead.add(waiting);
+        held.sandbox.run(waiting);
+    }
+
+    @Override
+    public void runFollows(final long sandboxId, final long ticket) {
+        final Held held = active.get(sandboxId);
+        while (held.runs[0].ticket() != ticket) {
+            held.runs[0] = held.ahead.remove();
         }
     }
 

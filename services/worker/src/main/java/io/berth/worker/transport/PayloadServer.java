@@ -1,6 +1,8 @@
 package io.berth.worker.transport;
 
 import io.aeron.Aeron;
+import io.berth.client.transport.LocalWorker;
+import io.berth.client.transport.MessagePipe;
 import io.berth.client.transport.PayloadChannels;
 import io.berth.client.transport.StreamPair;
 import io.berth.worker.protocol.WorkerProtocol;
@@ -13,8 +15,12 @@ public final class PayloadServer implements AutoCloseable {
     public static final int DEFAULT_MAX_PAIRS = 64;
 
     private final NanoClock clock;
+    private final WorkerProtocol protocol;
     private final PayloadPairs small;
     private final PayloadPairs bulk;
+    private final MessagePipe.Reader fromLocal;
+    private LocalWorker local = LocalWorker.inOneCycle();
+    private long polledLink;
 
     /**
      * @param endpoint an IP literal and port; the next port is the responses' control port.
@@ -27,18 +33,42 @@ public final class PayloadServer implements AutoCloseable {
             final String endpoint,
             final int maxPairs) {
         this.clock = clock;
+        this.protocol = protocol;
+        fromLocal =
+                (buffer, offset, length, lent) ->
+                        protocol.onCallerMessage(
+                                clock.nanoTime(), polledLink, buffer, offset, length, lent);
         small = new PayloadPairs(StreamPair.SMALL, aeron, protocol, clock, endpoint, maxPairs);
         bulk = new PayloadPairs(StreamPair.BULK, aeron, protocol, clock, endpoint, maxPairs);
     }
 
-    /** Handles incoming messages, and returns the number of fragments read. */
+    /** Serves the clients in this process too. */
+    public void serve(final LocalWorker clients) {
+        local = clients;
+    }
+
+    /** Handles the messages that have come over Aeron, and returns the number of fragments read. */
     public int poll() {
         return small.poll() + bulk.poll();
     }
 
+    /** Handles the messages of the clients in this process. Returns the number that have more. */
+    public int pollLocal() {
+        if (local.workerId != protocol.workerId()) {
+            local.workerId = protocol.workerId();
+        }
+        int unfinished = 0;
+        for (final LocalWorker.Link link : local.links()) {
+            polledLink = link.id;
+            link.toWorker.poll(fromLocal);
+            unfinished += link.toWorker.hasMore() ? 1 : 0;
+        }
+        return unfinished;
+    }
+
     /** Returns the number of connected callers. */
     public int pairs() {
-        return small.pairs();
+        return small.pairs() + local.links().length;
     }
 
     /** Returns the number of callers evicted at the connection limit. */
@@ -51,14 +81,28 @@ public final class PayloadServer implements AutoCloseable {
         return small.tooLong() + bulk.tooLong();
     }
 
+    static boolean isLocal(final long replyTo) {
+        return replyTo < 0;
+    }
+
     boolean send(final long replyTo, final DirectBuffer message, final int length) {
+        return send(replyTo, message, length, null);
+    }
+
+    boolean send(
+            final long replyTo, final DirectBuffer message, final int length, final byte[] lent) {
+        for (final LocalWorker.Link link : local.links()) {
+            if (link.id == replyTo) {
+                return link.toClient.offer(message, length, lent);
+            }
+        }
         final PayloadPair pair = find(replyTo);
         return pair == null || pair.send(clock.nanoTime(), message, length);
     }
 
     boolean takesChunks(final long replyTo) {
         final PayloadPair pair = find(replyTo);
-        return pair != null && PayloadChannels.versionOf(pair.image) > 1;
+        return pair == null ? isLocal(replyTo) : PayloadChannels.versionOf(pair.image) > 1;
     }
 
     boolean hasRoomFor(final long replyTo) {

@@ -5,6 +5,7 @@ import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.StartProblemEncoder;
+import io.berth.transport.DriverRest;
 import io.berth.worker.protocol.HaltReason;
 import io.berth.worker.protocol.WorkerOutput;
 import java.util.function.Consumer;
@@ -20,6 +21,9 @@ public final class WorkerTransport implements WorkerOutput {
     private final Consumer<String> refusals;
     private BalancerSession link;
     private PayloadServer payloads;
+
+    /** Every message over Aeron ends this rest. */
+    public DriverRest rest = new DriverRest(null);
 
     /**
      * @param halt called once when the process must exit.
@@ -42,7 +46,7 @@ public final class WorkerTransport implements WorkerOutput {
 
     @Override
     public boolean sendToBalancer(final DirectBuffer message, final int length) {
-        return link.offer(message, 0, length);
+        return overAeron(link.offer(message, 0, length));
     }
 
     @Override
@@ -52,7 +56,26 @@ public final class WorkerTransport implements WorkerOutput {
 
     @Override
     public boolean sendToCaller(final long replyTo, final DirectBuffer message, final int length) {
-        return payloads.send(replyTo, message, length);
+        final boolean isSent = payloads.send(replyTo, message, length);
+        return isLocal(replyTo) ? isSent : overAeron(isSent);
+    }
+
+    private boolean overAeron(final boolean isSent) {
+        if (isSent) {
+            rest.end();
+        }
+        return isSent;
+    }
+
+    @Override
+    public boolean isLocal(final long replyTo) {
+        return PayloadServer.isLocal(replyTo);
+    }
+
+    @Override
+    public boolean lendToCaller(
+            final long replyTo, final DirectBuffer message, final int length, final byte[] result) {
+        return !isLocal(replyTo) || payloads.send(replyTo, message, length, result);
     }
 
     @Override
@@ -88,6 +111,7 @@ public final class WorkerTransport implements WorkerOutput {
 
     @Override
     public void seekSession() {
+        rest.end();
         link.seek(clock.nanoTime());
     }
 

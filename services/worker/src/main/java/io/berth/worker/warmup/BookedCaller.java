@@ -1,9 +1,10 @@
 package io.berth.worker.warmup;
 
 import io.aeron.Aeron;
-import io.aeron.logbuffer.Header;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
+import io.berth.client.transport.LocalWorker;
+import io.berth.client.transport.MessagePipe;
 import io.berth.client.transport.PayloadConnections;
 import io.berth.client.transport.RunPublisher;
 import io.berth.client.transport.StreamPair;
@@ -12,6 +13,7 @@ import io.berth.schemas.payload.CloseRunDecoder;
 import io.berth.schemas.payload.MessageHeaderDecoder;
 import io.berth.schemas.payload.ResultDecoder;
 import io.berth.schemas.payload.RunEnd;
+import io.berth.schemas.payload.RunStatusDecoder;
 import io.berth.wire.BookingMark;
 import io.berth.wire.CallAttributes;
 import io.berth.wire.KeyFile;
@@ -30,6 +32,17 @@ public final class BookedCaller {
     /** Bookings end often, so that the code for their start and end is compiled too. */
     private static final long BOOKING_NS = 50_000_000L;
 
+    /** The endpoint that stands for the link in memory. */
+    public static final String LOCAL = "local";
+
+    /** The numbers of runs that a booking gets at once, in successive rounds (rule 65). */
+    private static final int[] BURSTS = {1, 1, 3, 1, 1, 6};
+
+    /**
+     * Beside a front end, the last booking still uses datagrams, and gets one in this many rounds.
+     */
+    private static final int LOCAL_SHARE = 4;
+
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[] {'{', '}'});
     private final InvokeRequest request =
             new InvokeRequest()
@@ -44,8 +57,15 @@ public final class BookedCaller {
     private final BookingRefusedDecoder refusal = new BookingRefusedDecoder();
     private final ResultDecoder result = new ResultDecoder();
     private final PlacementMac mac = new PlacementMac();
-    private final List<Placement> bookings = new ArrayList<>();
-    private final ArrayDeque<Placement> idle = new ArrayDeque<>();
+    private final RunStatusDecoder status = new RunStatusDecoder();
+    private final List<Booking> bookings = new ArrayList<>();
+    private final ArrayDeque<Booking> idle = new ArrayDeque<>();
+    private final MessagePipe.Reader reader =
+            (buffer, offset, length, lent) -> onMessage(buffer, offset);
+
+    /** Null unless the worker may get a front end. */
+    private final LocalWorker.Link local;
+
     private final Aeron aeron;
     private final KeyFile.Entry key;
     private final PayloadConnections connections;
@@ -53,15 +73,38 @@ public final class BookedCaller {
     private volatile Slice slice = new Slice(0, CompletableFuture.completedFuture(0));
     private long token;
     private int calls;
+    private int rounds;
 
     private record Slice(long endNs, CompletableFuture<Integer> calls) {}
 
-    public BookedCaller(final Aeron aeron, final KeyFile.Entry key) {
+    /** A placement, whose sequence is that of the next run, and the last run that it awaits. */
+    private static final class Booking {
+        private final Placement placement;
+        private long lastAwaited;
+        private long lastEnded;
+
+        Booking(final Placement placement) {
+            this.placement = placement;
+        }
+    }
+
+    /** {@code worker} is null unless most runs should be passed in memory. */
+    public BookedCaller(
+            final Aeron aeron,
+            final KeyFile.Entry key,
+            final LocalWorker worker,
+            final Runnable wake) {
         this.aeron = aeron;
         this.key = key;
+        local = worker == null ? null : worker.connect(wake);
         connections =
-                new PayloadConnections(aeron, StreamPair.SMALL, this::onMessage, 1, Long.MAX_VALUE);
-        runs = new RunPublisher(connections::offer);
+                new PayloadConnections(
+                        aeron,
+                        StreamPair.SMALL,
+                        (buffer, offset, length, frame) -> onMessage(buffer, offset),
+                        1,
+                        Long.MAX_VALUE);
+        runs = new RunPublisher(connections::offer, local);
     }
 
     /** Begins to call, and completes with the number of results. Any thread may call this. */
@@ -76,11 +119,17 @@ public final class BookedCaller {
         placement.payloadLength = BookingMark.of(BOOKING_NS);
         placement.keyId = key.keyId();
         placement.workerVersion = ResultDecoder.availableCpuSinceVersion();
-        bookings.add(placement);
-        book(placement);
+        if (local != null && bookings.size() < StartingBalancer.SANDBOXES - 1) {
+            placement.endpoint = LOCAL;
+        }
+        bookings.add(new Booking(placement));
+        book(bookings.get(placement.requestSlot));
     }
 
-    private void book(final Placement next) {
+    private void book(final Booking booking) {
+        final Placement next = booking.placement;
+        booking.lastAwaited = 0;
+        booking.lastEnded = 0;
         next.token = ++token;
         next.invocationId = token;
         next.sequence = 1;
@@ -98,45 +147,104 @@ public final class BookedCaller {
                 next.timeoutNs,
                 next.payloadLength,
                 next.mac);
-        idle.add(next);
+        idle.add(booking);
+    }
+
+    boolean hasMessages() {
+        return local != null && local.toClient.hasMore();
     }
 
     int poll(final long nowNs) {
-        int work = aeron.conductorAgentInvoker().invoke() + connections.poll(nowNs);
+        int work =
+                aeron.conductorAgentInvoker().invoke()
+                        + connections.poll(nowNs)
+                        + (local == null ? 0 : local.toClient.poll(reader));
         final Slice current = slice;
         if (calls > 0 && nowNs - current.endNs >= 0 && current.calls.complete(calls)) {
             calls = 0;
         }
-        while (!current.calls.isDone()
-                && !idle.isEmpty()
-                && runs.openRun(nowNs, idle.peek(), request, 0, payload, 0)) {
-            idle.remove();
-            work++;
+        for (int left = idle.size(); left > 0 && !current.calls.isDone(); left--) {
+            final Booking booking = idle.remove();
+            final boolean skips =
+                    local != null && !runs.isLocal(booking.placement) && rounds % LOCAL_SHARE != 0;
+            if (skips || !sendBurst(nowNs, booking)) {
+                idle.add(booking);
+            } else {
+                work++;
+            }
         }
         return work;
     }
 
-    private void onMessage(
-            final DirectBuffer buffer, final int offset, final int length, final Header frame) {
-        final int templateId = header.wrap(buffer, offset).templateId();
-        if (templateId == CloseRunDecoder.TEMPLATE_ID) {
-            close.wrapAndApplyHeader(buffer, offset, header);
-            onMessage(
-                    buffer,
-                    close.limit() + CloseRunDecoder.resultHeaderLength(),
-                    close.resultLength(),
-                    frame);
-        } else if (templateId == BookingRefusedDecoder.TEMPLATE_ID
-                && refusal.wrapAndApplyHeader(buffer, offset, header).lastRun() > 0) {
-            book(bookings.get(refusal.requestSlot()));
-        } else if (templateId == ResultDecoder.TEMPLATE_ID
-                && result.wrapAndApplyHeader(buffer, offset, header).end() == RunEnd.COMPLETED) {
-            final Placement booking = bookings.get(result.requestSlot());
-            booking.sequence++;
-            idle.add(booking);
-            calls++;
-        } else {
-            slice.calls.completeExceptionally(new IOException("a run was refused or failed"));
+    private boolean sendBurst(final long nowNs, final Booking booking) {
+        final Placement placement = booking.placement;
+        final int count = BURSTS[rounds % BURSTS.length];
+        int sent = 0;
+        placement.isPipelined = false;
+        while (sent < count && runs.openRun(nowNs, placement, request, 0, payload, 0)) {
+            booking.lastAwaited = placement.sequence++;
+            placement.isPipelined = true;
+            sent++;
         }
+        booking.lastEnded = booking.lastAwaited - sent;
+        rounds += sent > 0 ? 1 : 0;
+        return sent > 0;
+    }
+
+    private void onMessage(final DirectBuffer buffer, final int offset) {
+        switch (header.wrap(buffer, offset).templateId()) {
+            case CloseRunDecoder.TEMPLATE_ID ->
+                    onMessage(
+                            buffer,
+                            close.wrapAndApplyHeader(buffer, offset, header).limit()
+                                    + CloseRunDecoder.resultHeaderLength());
+            case ResultDecoder.TEMPLATE_ID ->
+                    onResult(result.wrapAndApplyHeader(buffer, offset, header));
+            case RunStatusDecoder.TEMPLATE_ID -> {
+                status.wrapAndApplyHeader(buffer, offset, header);
+                final Booking booking = bookings.get(status.requestSlot());
+                if (awaits(booking, status.token(), status.sequence())) {
+                    booking.lastAwaited = status.sequence() - 1;
+                    restIfDone(booking);
+                }
+            }
+            case BookingRefusedDecoder.TEMPLATE_ID -> {
+                refusal.wrapAndApplyHeader(buffer, offset, header);
+                final Booking booking = bookings.get(refusal.requestSlot());
+                if (refusal.lastRun() == 0) {
+                    fail();
+                } else if (awaits(booking, refusal.token(), refusal.sequence())) {
+                    book(booking);
+                }
+            }
+            default -> fail();
+        }
+    }
+
+    private void onResult(final ResultDecoder message) {
+        final Booking booking = bookings.get(message.requestSlot());
+        if (message.end() != RunEnd.COMPLETED) {
+            fail();
+        } else if (awaits(booking, message.token(), message.sequence())) {
+            calls++;
+            booking.lastEnded = message.sequence();
+            restIfDone(booking);
+        }
+    }
+
+    private static boolean awaits(final Booking booking, final long ofToken, final long run) {
+        return ofToken == booking.placement.token
+                && run > booking.lastEnded
+                && run <= booking.lastAwaited;
+    }
+
+    private void restIfDone(final Booking booking) {
+        if (booking.lastEnded == booking.lastAwaited) {
+            idle.add(booking);
+        }
+    }
+
+    private void fail() {
+        slice.calls.completeExceptionally(new IOException("a run was refused or failed"));
     }
 }

@@ -41,6 +41,11 @@ public final class StartingBalancer extends StandInLink {
     }
 
     @Override
+    protected boolean hasPeerMessages() {
+        return caller.hasMessages();
+    }
+
+    @Override
     protected void onMessage(
             final DirectBuffer buffer, final int offset, final MessageHeaderDecoder head) {
 

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.berth.schemas.payload.RunDecoder;
+import io.berth.schemas.payload.RunEncoder;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.schemas.protocol.StartSandboxDecoder;
 import io.berth.schemas.protocol.StartSandboxEncoder;
@@ -53,6 +55,7 @@ final class HostDriver implements SandboxListener {
     private final Semaphore news = new Semaphore(0);
     private final Map<Long, Box> boxes = new HashMap<>();
     private final Map<Long, Call> calls = new HashMap<>();
+    private final Map<Long, Call> byTicket = new HashMap<>();
     private SandboxListener listener = this;
     private Runnable pollMeter = () -> {};
     private long lastId;
@@ -150,6 +153,25 @@ final class HostDriver implements SandboxListener {
             onRunAnswered(nowNs, id, slot, token, returned, result);
         }
         calls.remove(token).isOver = true;
+        if (call.follower != null) {
+            call.follower.hasFollowed = true;
+            calls.put(token, call.follower);
+            host.runFollows(id, call.follower.ticket);
+        }
+    }
+
+    @Override
+    public void onRunFollowed(final long id, final long ticket) {
+        final Call follower = byTicket.remove(ticket);
+        assertFalse(follower.isLeftOut, "a run that was left out never begins");
+        final Call current = calls.get(follower.token);
+        assertEquals(current.number + 1, follower.number);
+        current.follower = follower;
+    }
+
+    @Override
+    public void onRunLeftOut(final long id, final long ticket) {
+        byTicket.remove(ticket).isLeftOut = true;
     }
 
     @Override
@@ -209,7 +231,7 @@ final class HostDriver implements SandboxListener {
                 final String payload,
                 final CallAttributes attributes,
                 final long timeoutNs) {
-            final Call call = new Call(id, slot);
+            final Call call = new Call(id, slot, ++lastId);
             calls.put(call.token, call);
             call.input = RunInputs.of(payload.getBytes(UTF_8), attributes);
             host.run(
@@ -226,6 +248,34 @@ final class HostDriver implements SandboxListener {
             return call;
         }
 
+        /** Sends a call behind another one, and gives it this much time to begin. */
+        Call callAhead(
+                final Call previous,
+                final String word,
+                final CallAttributes attributes,
+                final long withinNs) {
+            final Call call = new Call(id, 0, previous.token);
+            call.number = previous.number + 1;
+            call.ticket = ++lastId;
+            byTicket.put(call.ticket, call);
+            final RunDecoder run =
+                    Peers.run(
+                            id,
+                            0,
+                            call.token,
+                            call.token,
+                            LIMIT_NS,
+                            new UnsafeBuffer(new byte[0]),
+                            0,
+                            0);
+            new RunEncoder()
+                    .wrap((MutableDirectBuffer) run.buffer(), run.offset())
+                    .sequence(call.number);
+            call.input = RunInputs.of(('"' + word + '"').getBytes(UTF_8), attributes);
+            host.runAhead(run, call.input, call.ticket, System.nanoTime() + withinNs);
+            return call;
+        }
+
         void awaitStopped() {
             await(() -> state.equals("stopped"));
         }
@@ -239,18 +289,24 @@ final class HostDriver implements SandboxListener {
 
     /** A run. Its parts are not taken before somebody waits for its end. */
     final class Call {
-        final long token = ++lastId;
+        final long token;
         final ByteArrayOutputStream result = new ByteArrayOutputStream();
         ResultAttributes attributes = ResultAttributes.NONE;
         boolean isAnswered;
         boolean isOver;
+        boolean hasFollowed;
+        boolean isLeftOut;
         RunInput input;
         private final long sandboxId;
         private final int slot;
         private boolean isRead;
         private String error;
+        private long number;
+        private long ticket;
+        private Call follower;
 
-        Call(final long sandboxId, final int slot) {
+        Call(final long sandboxId, final int slot, final long token) {
+            this.token = token;
             this.sandboxId = sandboxId;
             this.slot = slot;
         }

@@ -199,7 +199,8 @@ class HostFaultTest extends RealProcesses {
                         ProcessSettings.read(properties, sandboxes),
                         () -> this,
                         new FakeSecrets(),
-                        log::add);
+                        log::add,
+                        null);
         processes.awaitTestSandbox();
         driver = new HostDriver(processes, null);
     }

@@ -213,7 +213,8 @@ abstract class PlayedSandbox implements Guest, ActiveSandbox {
                                 programs,
                                 logging,
                                 FunctionTraits.ON_DEMAND,
-                                InvokedArns.DEFAULT),
+                                InvokedArns.DEFAULT,
+                                true),
                         notices,
                         log,
                         new SessionResources(

@@ -74,7 +74,7 @@ abstract class RealProcesses implements CodeSource {
                                                 + Files.createDirectory(
                                                         directory.resolve("default layers")))),
                         directory.resolve("sand boxes"));
-        processes = new ProcessSandboxes(settings, () -> this, secrets, line -> {});
+        processes = new ProcessSandboxes(settings, () -> this, secrets, line -> {}, null);
         processes.awaitTestSandbox();
         logs = new FunctionLogs(directory);
         driver = new HostDriver(processes, logs);

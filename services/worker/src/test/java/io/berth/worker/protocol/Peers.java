@@ -1,5 +1,6 @@
 package io.berth.worker.protocol;
 
+import io.berth.schemas.payload.OpenRunEncoder;
 import io.berth.schemas.payload.ResultAckEncoder;
 import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEncoder;
@@ -373,7 +374,22 @@ public final class Peers {
         final int sent =
                 new Downgrade(StructureCheck.payload()).to(request.version, buffer, run.limit());
         Downgrade.setVersion(buffer, request.version);
-        worker.onCallerMessage(nowNs, request.replyTo, buffer, 0, sent);
+        if (request.lent == null) {
+            worker.onCallerMessage(nowNs, request.replyTo, buffer, 0, sent);
+            return;
+        }
+        final MutableDirectBuffer outer = new ExpandableArrayBuffer();
+        final OpenRunEncoder open =
+                new OpenRunEncoder()
+                        .wrapAndApplyHeader(
+                                outer, 0, new io.berth.schemas.payload.MessageHeaderEncoder())
+                        .transferLength(request.lent.length)
+                        .putRun(buffer, 0, sent)
+                        .requestId("")
+                        .invokedArn("")
+                        .traceId("")
+                        .clientContext("");
+        worker.onCallerMessage(nowNs, request.replyTo, outer, 0, open.limit(), request.lent);
     }
 
     void onResultAck(final long nowNs, final long invocationId, final long token) {

@@ -28,5 +28,8 @@ final class RunRequest {
 
     boolean isPipelined;
 
+    /** A large payload that is passed by reference, or null. */
+    byte[] lent;
+
     DirectBuffer payload = new UnsafeBuffer(new byte[0]);
 }

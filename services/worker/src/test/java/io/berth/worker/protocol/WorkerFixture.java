@@ -97,6 +97,8 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
 
     final List<String> runtime = new ArrayList<>();
     final List<Begun> begun = new ArrayList<>();
+    final List<Long> sentAhead = new ArrayList<>();
+    final List<byte[]> lentResults = new ArrayList<>();
     final RunRequest request = new RunRequest();
     final WorkerProtocol protocol;
     final Peers peers;
@@ -105,6 +107,9 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     boolean callerTakes = true;
     boolean callerTakesResults = true;
     boolean callerTakesChunks;
+    boolean isCallerLocal;
+    boolean takesRunsAhead;
+    PayloadLoan lastLoan;
 
     /** Callers that take no answer. */
     final Set<Long> deafCallers = new HashSet<>();
@@ -544,7 +549,30 @@ final class WorkerFixture implements WorkerOutput, SandboxRuntime {
     @Override
     public void run(final RunDecoder run, final RunInput input) {
         runtime.add("run " + run.sandboxId() + " " + run.token());
+        lastLoan = isCallerLocal ? input.lendPayload() : null;
         begun.add(new Begun(run.sandboxId(), run.token(), run.sequence()));
+    }
+
+    @Override
+    public boolean takesRunsAhead(final long sandboxId) {
+        return takesRunsAhead;
+    }
+
+    @Override
+    public void runAhead(
+            final RunDecoder run, final RunInput input, final long ticket, final long beginByNs) {
+        sentAhead.add(run.sequence());
+    }
+
+    @Override
+    public boolean isLocal(final long replyTo) {
+        return isCallerLocal;
+    }
+
+    @Override
+    public boolean lendToCaller(
+            final long replyTo, final DirectBuffer message, final int length, final byte[] result) {
+        return lentResults.add(result);
     }
 
     @Override

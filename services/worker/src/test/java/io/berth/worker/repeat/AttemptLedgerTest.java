@@ -119,6 +119,35 @@ class AttemptLedgerTest {
         assertEquals(Set.of(true, false), seen);
     }
 
+    @Test
+    void shouldFindAReservedAttemptRunningUntilItsLastReservationEnds() throws IOException {
+        assertTrue(ledger.reserve(1, 1, 5));
+        assertTrue(ledger.reserve(1, 1, 5));
+        ledger.unreserve(1);
+        assertEquals(Kind.RUNNING, kind(1));
+        ledger.unreserve(1);
+        assertEquals(Kind.ABSENT, kind(1));
+    }
+
+    @Test
+    void shouldKeepTheResultOfAReservedAttemptThatBegins() throws IOException {
+        assertTrue(ledger.reserve(1, 1, 5));
+        ledger.admitReserved(10, 1, 0);
+        ledger.unreserve(1);
+        assertEquals(Kind.RUNNING, kind(1));
+        ledger.onAnswered(10, 10, 1, RunEnd.COMPLETED, SAID, new byte[] {4});
+        assertArrayEquals(new byte[] {4}, past(1).body());
+    }
+
+    @Test
+    void shouldReserveNoAttemptThatItWouldRefuse() throws IOException {
+        assertEquals(Kind.ABSENT, kind(1));
+        assertFalse(ledger.reserve(1, 1, 5), "the look-up has fenced it off");
+        assertFalse(ledger.reserve(2, 1, 4), "its caller does not know this worker");
+        assertEquals(Kind.ABSENT, kind(2));
+        assertTrue(ledger.reserve(1, 2, 5));
+    }
+
     private static boolean isRead(final byte[] bytes) {
         try (InputStream in = new ByteArrayInputStream(bytes)) {
             AttemptStatus.read(in);

@@ -27,6 +27,8 @@ function whenIdle(listener) {
 class Call {
   isAnswered = false;
   isReleased = false;
+  /** The result, if the call has succeeded without a stream. */
+  json = "";
   /** Whether the head of a streamed result has been sent, and its end has not. */
   isStreaming = false;
   /** @type {import("./connection.cjs").Connection | undefined} Not shared with other calls. */
@@ -76,6 +78,7 @@ class Call {
       const message = "Unable to stringify response body";
       throw isClient4 ? runtimeError("JSONStringifyError", message) : new Error(message);
     }
+    if (!this.isAnswered) this.json = json;
     this.answer(whole(`invocation/${this.id}/response`, json));
     this.release();
   }

@@ -26,6 +26,10 @@ class Connection {
     this.onEvent = onEvent;
     /** Called for the answer to each post. */
     this.onAccepted = () => {};
+    /** Is replaced if a result may take another way. */
+    this.sendBatch = (/** @type {string} */ batch) => this.send(batch);
+    /** Whether output has been left to the stream, so that an exit could lose it. */
+    this.hasQueued = false;
     this.batch = "";
     const [host, port] = ADDRESS;
     const onread = {
@@ -53,8 +57,9 @@ class Connection {
   }
 
   flush = () => {
-    if (this.batch) this.send(this.batch);
+    const { batch } = this;
     this.batch = "";
+    if (batch) this.sendBatch(batch);
   };
 
   /**
@@ -89,6 +94,7 @@ class Connection {
   send(requests) {
     const { socket } = this;
     if (this.descriptor < 0 || requests.length > SHORT || socket.writableLength > 0) {
+      this.hasQueued = true;
       return void socket.write(requests);
     }
     let written = 0;
@@ -97,8 +103,10 @@ class Connection {
     } catch {
       // The stream waits until the socket has room, or reports the error.
     }
-    if (written < Buffer.byteLength(requests))
+    if (written < Buffer.byteLength(requests)) {
+      this.hasQueued = true;
       socket.write(Buffer.from(requests).subarray(written));
+    }
   }
 
   /** @param {number} length of what has been read into INPUT. */
@@ -119,8 +127,8 @@ class Connection {
   receive(data, length) {
     // One character for each byte. Strings are searched without a call into Node's native code.
     const text = data.toString("latin1", 0, Math.min(length, SEARCHED));
-    let start = text.startsWith(ACCEPTED) ? ACCEPTED.length : 0;
-    if (start > 0) this.onAccepted();
+    let start = 0;
+    for (; text.startsWith(ACCEPTED, start); start += ACCEPTED.length) this.onAccepted();
     for (let blank; start < text.length && (blank = text.indexOf("\r\n\r\n", start)) >= 0;) {
       const head = text.slice(start, blank + 2);
       const end = blank + 4 + Number(header(head, "\nContent-Length: "));

@@ -1,6 +1,7 @@
 // The two ways to take calls from the worker: one at a time, or several at once.
 "use strict";
 
+const { CallsAhead } = require("./ahead.cjs");
 const { Call } = require("./call.cjs");
 const { Connection, NEXT, SHORT } = require("./connection.cjs");
 const { enter } = require("./context.cjs");
@@ -20,15 +21,27 @@ const RESOLVED = Promise.resolve();
  */
 const start = (run, call) => void RESOLVED.then(() => enter(call, () => run(call)));
 
-/** @type {(run: Run) => Abort} */
-function serveOne(run) {
+/** @type {(run: Run, isStreaming: boolean) => Abort} */
+function serveOne(run, isStreaming) {
   /** @type {Call | undefined} */
   let call;
   let isAborted = false;
-  const worker = new Connection((next) => {
+  /** @param {import("./connection.cjs").Answer | undefined} next */
+  const begin = (next) => {
+    if (!next) return;
     worker.socket.unref(); // so that Node says when the handler has left nothing to do
     start(run, (call = new Call(next, loop)));
+  };
+  const isFree = () => call?.isReleased && !isAborted;
+  const worker = new Connection((next) => {
+    if (!ahead.add(next)) begin(next);
+    else if (isFree() && !worker.batch) begin(ahead.next("", ""));
   });
+  const ahead = new CallsAhead(worker);
+  worker.sendBatch = (batch) => {
+    if (isFree()) begin(ahead.next(batch, batch === NEXT ? "" : (call?.json ?? "")));
+    else worker.send(batch);
+  };
   /** @type {import("./call.cjs").Loop} */
   const loop = {
     answer: (_call, request) => void (isAborted || worker.sendSoon(request)),
@@ -39,7 +52,7 @@ function serveOne(run) {
     connectionFor: () => worker,
   };
   process.on("exit", () => worker.batch && worker.sendLast("", worker.batch !== NEXT));
-  worker.socket.write(NEXT);
+  worker.socket.write(`${NEXT.slice(0, -2)}${isStreaming ? "" : ahead.offer()}\r\n`);
 
   return (thrown, exit) => {
     isAborted = true;

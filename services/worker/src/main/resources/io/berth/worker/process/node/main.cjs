@@ -80,7 +80,8 @@ function serve(handler) {
     : buffered(handler);
   // By then Node has reported the promises that were rejected while the code was loaded.
   setImmediate(() => {
-    if (!isCrashing) abort = (isConcurrent ? serveSeveral : serveOne)(run);
+    if (isCrashing) return;
+    abort = isConcurrent ? serveSeveral(run) : serveOne(run, Boolean(handler[STREAMS]));
   });
 }
 

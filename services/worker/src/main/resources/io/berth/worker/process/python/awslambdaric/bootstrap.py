@@ -8,6 +8,7 @@ import sys
 import time
 
 from . import CALLS_AT_ONCE, LOGS_JSON, TYPE_CHECKING, FaultException, current, output
+from .ahead import Marks
 from .lambda_context import LambdaContext
 from .lambda_runtime_client import LambdaRuntimeClient as LambdaRuntimeClient
 from .lambda_runtime_marshaller import from_json, to_json
@@ -184,6 +185,7 @@ def fail_start(client: LambdaRuntimeClient, error: "dict[str, Any]") -> "NoRetur
 
 
 def run(handler: str, lambda_runtime_client: LambdaRuntimeClient) -> None:
+    marks = Marks()  # before the function can redirect its output
     error = None
     try:
         request_handler = _get_handler(handler)
@@ -198,4 +200,6 @@ def run(handler: str, lambda_runtime_client: LambdaRuntimeClient) -> None:
 
         serve_several(lambda_runtime_client.lambda_runtime_address, request_handler)
     else:
+        if LambdaRuntimeClient.holds_back:
+            lambda_runtime_client.take_calls_ahead(marks)
         serve(lambda_runtime_client, request_handler, TraceVariable().set)

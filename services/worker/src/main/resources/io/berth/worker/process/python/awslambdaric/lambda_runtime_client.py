@@ -3,6 +3,7 @@
 import _socket
 
 from . import TYPE_CHECKING
+from .ahead import DROPPED, HEADER, Marks
 from .lambda_runtime_marshaller import JSON, LambdaMarshaller, to_json
 from .output import leave
 
@@ -18,6 +19,8 @@ ACCEPTED = (
     b"HTTP/1.1 202 Accepted\r\nContent-Type: application/json\r\n"
     b'Content-Length: 15\r\n\r\n{"status":"OK"}'
 )
+# Bytes of a result that reach the worker even if the process exits at once.
+SHORT = 20_000
 USUAL_HEADERS = [
     "Content-Type:",
     "Content-Length:",
@@ -102,6 +105,20 @@ class Connection:
         else:
             self.answer()
 
+    def has_event(self) -> bool:
+        """Returns whether a call that was sent ahead has begun to arrive."""
+        return self._read.find(HEADER, self._at) >= 0
+
+    def event(self) -> "tuple[bytes, bytes]":
+        """Waits for the next call, and drops the responses to results before it."""
+        while True:
+            if self._at == len(self._read):
+                self._read, self._at = self._receive(), 0
+            if self._read.startswith(ACCEPTED, self._at):
+                self._at += len(ACCEPTED)
+            elif (answer := self.answer())[0].startswith(b"HTTP/1.1 200"):
+                return answer
+
     def _receive(self) -> bytes:
         return self._socket.recv(65536) or leave(0)
 
@@ -117,20 +134,42 @@ class LambdaRuntimeClient:
         self.lambda_runtime_address = lambda_runtime_address
         self._connection: "Connection | None" = None
         self._unsent = b""
+        self._result = b""
+        self._next = NEXT
+        self._has_streamed = False
+
+    def take_calls_ahead(self, marks: Marks) -> None:
+        """Lets the worker send calls before they are asked for."""
+        self._marks = marks
+        self._next = NEXT[:-2] + self._marks.offer() + b"\r\n"
 
     def wait_next_invocation(self) -> InvocationRequest:
         worker = self._connection or self._connect()
-        worker.send(self._unsent + NEXT)
-        if self._unsent:
-            self._unsent = b""
-            worker.skip_answer()
-        head, event = worker.answer()
+        requests, result = self._unsent + self._next, self._result
+        may_follow = len(requests) <= SHORT and not self._has_streamed
+        self._unsent, self._result, self._next, self._has_streamed = b"", b"", NEXT, False
+        if not (worker.has_event() and self._marks.takes(result)):
+            worker.send(requests)
+            result = b""
+        head, event = worker.event()
+        head, _, terms = head.partition(HEADER)
+        if terms:
+            key, begin_by_us = terms.split()
+            is_marked = may_follow and self._marks.write(key, result)
+            if not (is_marked and self._marks.is_before(begin_by_us)):
+                unsent = requests if result and not is_marked else b""
+                worker.send(unsent + DROPPED % (len(key), key))
+                # The calls behind a dropped one are dropped too.
+                head = HEADER
+                while HEADER in head:
+                    head, event = worker.event()
         return InvocationRequest(head, event)
 
     def post_invocation_result(
         self, invoke_id: str, result_data: "str | bytes", content_type: str = JSON
     ) -> None:
         body = as_bytes(result_data)
+        self._result = body if content_type == JSON else b""
         self.end_request(RESULT % (invoke_id.encode(), content_type.encode(), len(body), body))
 
     def post_invocation_error(
@@ -149,6 +188,7 @@ class LambdaRuntimeClient:
 
     def send_part(self, data: bytes) -> None:
         """Sends a part of a request, which end_request must follow."""
+        self._has_streamed = True
         (self._connection or self._connect()).send(data)
 
     def end_request(self, rest: bytes) -> None:
@@ -161,7 +201,7 @@ class LambdaRuntimeClient:
         if self._unsent:
             worker = self._connection or self._connect()
             worker.send(self._unsent)
-            self._unsent = b""
+            self._unsent = self._result = b""
             worker.skip_answer()
 
     def _connect(self) -> Connection:
