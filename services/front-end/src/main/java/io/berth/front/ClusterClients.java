@@ -6,6 +6,7 @@ import io.berth.client.AdminException;
 import io.berth.client.BerthClient;
 import io.berth.client.ClusterHandle;
 import io.berth.client.InvokeClientContext;
+import io.berth.client.transport.LocalWorker;
 import io.berth.concurrent.TenantPool;
 import io.berth.control.AnyNode;
 import io.berth.errors.Failure;
@@ -32,6 +33,7 @@ public final class ClusterClients implements Admin, AutoCloseable {
 
     private final ClusterHandle cluster;
     private final boolean pipelining;
+    private final LocalWorker localWorker;
     private final Consumer<String> log;
     private final BerthClient calls;
     private final LeaderWatch leader =
@@ -47,13 +49,21 @@ public final class ClusterClients implements Admin, AutoCloseable {
     /** The number of sessions that {@link #calls} had opened at the end of the last query. */
     private long callSessions;
 
-    /** Starts connecting in the background. */
+    /**
+     * Starts connecting in the background. {@code localWorker} is null unless one shares the
+     * process.
+     */
     public ClusterClients(
-            final ClusterHandle cluster, final boolean pipelining, final Consumer<String> log) {
+            final ClusterHandle cluster,
+            final boolean pipelining,
+            final Consumer<String> log,
+            final LocalWorker localWorker) {
+        this.localWorker = localWorker;
         this.pipelining = pipelining;
         this.cluster = cluster;
         this.log = log;
-        final InvokeClientContext context = Invoker.contextOf(cluster, pipelining, log);
+        final InvokeClientContext context =
+                Invoker.contextOf(cluster, pipelining, log).localWorker(localWorker);
         calls =
                 BerthClient.connect(
                         context.settings(
@@ -65,7 +75,8 @@ public final class ClusterClients implements Admin, AutoCloseable {
      * caller must close it.
      */
     public BerthClient connectForCalls() {
-        return BerthClient.connect(Invoker.contextOf(cluster, pipelining, log));
+        return BerthClient.connect(
+                Invoker.contextOf(cluster, pipelining, log).localWorker(localWorker));
     }
 
     /** Returns a new client of the nodes' control services. */

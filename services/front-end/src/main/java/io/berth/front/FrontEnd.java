@@ -6,6 +6,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.protocol.LeaderContact;
 import io.berth.client.warmup.CallWarmUp;
+import io.berth.concurrent.Await;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
@@ -81,6 +82,8 @@ import org.agrona.CloseHelper;
 public final class FrontEnd implements Monitored, AutoCloseable {
     private static final long CARE_PERIOD_MS = 1_000;
     private static final long REFRESH_PERIOD_MS = 250;
+    private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(10);
+    private static final Duration LAST_REQUESTS = Duration.ofSeconds(1);
     private static final long LAST_ANSWERS_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final FrontEndSettings settings;
@@ -116,14 +119,22 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     /** Null unless its address is configured. */
     private volatile MetricsServer metrics;
 
-    private FrontEnd(final FrontEndSettings settings, final Consumer<String> log) {
+    /** Then it is ready during its warm-up, as its predecessor has stopped listening. */
+    private volatile boolean hasTakenOver;
+
+    private boolean hasHandedOver;
+
+    FrontEnd(
+            final FrontEndSettings settings,
+            final Consumer<String> log,
+            final SharedProcess process) {
         this.settings = settings;
         this.log = log;
         certificates = openCertificates();
         accessLog = settings.accessLog() == null ? null : openAccessLog();
         tokens = new TokenVerifier(settings.jwt(), System::nanoTime, Clock.systemUTC(), log);
         final ClusterHandle handle = new ClusterHandle(settings.ingress(), settings.keyFile());
-        cell = new ClusterClients(handle, settings.pipelining(), log);
+        cell = new ClusterClients(handle, settings.pipelining(), log, process.worker());
         secondClient = new OnDemandClient(cell::connectForCalls);
         catalog =
                 new Catalog(
@@ -146,7 +157,9 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         final CallNotes notes = new LoggedNotes(nodes, log);
         spans = settings.tracing().isOn() ? startSpanSender() : null;
         invoker = new RecursionGuard(toCluster(nodes), control.recursion(), notes);
-        server = new HttpServer(routes(nodes, notes), gate(), settings.limits(), log);
+        server =
+                new HttpServer(
+                        routes(nodes, notes), gate(), settings.limits(), log, process.loops());
         server.countIn(figures);
         server.trust(settings.proxies());
         server.forEachLoop(loop -> EpollLoop.offer(cell.calls().dutyCycle(), loop));
@@ -164,7 +177,8 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                                 new FrontCallPath(
                                         settings.calls(),
                                         settings.requiresAccessKeys(),
-                                        certificates.forWarmUp()),
+                                        certificates.forWarmUp(),
+                                        process != SharedProcess.NONE),
                         cell.calls()::submittedCalls,
                         log);
     }
@@ -289,27 +303,62 @@ public final class FrontEnd implements Monitored, AutoCloseable {
      */
     public static FrontEnd start(final FrontEndSettings settings, final Consumer<String> log)
             throws IOException {
-        final FrontEnd frontEnd = new FrontEnd(settings, log);
-        try {
-            frontEnd.metrics =
-                    MetricsServer.start(
-                            FrontEndSettings.METRICS_ADDRESS,
-                            settings.metricsAddress(),
-                            new OperatorMetrics(frontEnd, frontEnd.figures),
-                            ConfigurationException::new);
-            frontEnd.server.listen(settings.address());
-        } catch (final IOException | ConfigurationException ex) {
-            frontEnd.close();
-            throw ex;
-        }
-        frontEnd.care.start();
-        frontEnd.refresher.start();
+        final FrontEnd frontEnd = new FrontEnd(settings, log, SharedProcess.NONE);
+        frontEnd.listen();
         return frontEnd;
     }
 
-    /** Begins to take access keys, hosts and restart orders from the leader. */
-    void followLeader(final SelfRestart restart) {
+    /** Listens, and takes access keys, hosts and restart orders from the leader. */
+    void start(final SelfRestart restart) throws IOException {
+        listen();
         feed.start(restart);
+    }
+
+    private void listen() throws IOException {
+        try {
+            serveMetrics();
+            server.listen(settings.address());
+        } catch (final IOException | ConfigurationException ex) {
+            close();
+            throw ex;
+        }
+        care.start();
+        refresher.start();
+    }
+
+    /** Shares the port of the front end that this one replaces, as soon as it can serve calls. */
+    void takeOver(final SelfRestart restart) throws IOException {
+        hasTakenOver = true;
+        care.start();
+        refresher.start();
+        feed.start(restart);
+        Await.until(TAKEOVER_LIMIT, () -> hasLeader() && whyNotServing() == null);
+        try {
+            server.listen(settings.address(), true);
+        } catch (final IOException ex) {
+            close();
+            throw ex;
+        }
+    }
+
+    private void serveMetrics() {
+        metrics =
+                MetricsServer.start(
+                        FrontEndSettings.METRICS_ADDRESS,
+                        settings.metricsAddress(),
+                        new OperatorMetrics(this, figures),
+                        ConfigurationException::new);
+    }
+
+    /** The front end that this one replaces keeps the port of its metrics until it has drained. */
+    private void takeOverMetrics() {
+        try {
+            if (metrics == null && settings.metricsAddress() != null) {
+                serveMetrics();
+            }
+        } catch (final ConfigurationException stillInUse) {
+            // The next round tries again.
+        }
     }
 
     /** Throws if a front end could not start with this settings file and its certificate. */
@@ -330,6 +379,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     private void care() {
         final OutageLog outages = new OutageLog(cell.leader(), log);
         while (!care.pause(CARE_PERIOD_MS)) {
+            takeOverMetrics();
             outages.poll();
             figures.advance();
             tokens.refresh();
@@ -384,6 +434,13 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     @Override
     public String whyNotReady() {
+        final String obstacle = whyNotServing();
+        return obstacle != null || hasTakenOver || warmUp.ready().isDone()
+                ? obstacle
+                : "it is warming up";
+    }
+
+    private String whyNotServing() {
         if (!hasLeader() && (!cell.leader().isWithinPolicy() || cell.calls().isCutOff())) {
             return HealthRoutes.NO_LEADER;
         }
@@ -393,7 +450,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
         if (clusterKeys != null && !clusterKeys.lease().isValid()) {
             return "it has no current copy of the cluster's access keys";
         }
-        return warmUp.ready().isDone() ? null : "it is warming up";
+        return null;
     }
 
     @Override
@@ -449,6 +506,14 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                 file);
     }
 
+    /** Leaves the port to the front end that has taken over. {@link #close} must follow. */
+    void handOver() {
+        server.stopListening(LAST_REQUESTS);
+        // The leader keeps only one run for each address.
+        feed.close();
+        hasHandedOver = true;
+    }
+
     /**
      * Drains open calls. Calls that outlast the drain timeout still get a response, because an SDK
      * would retry after a dropped connection.
@@ -456,7 +521,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     @Override
     public void close() {
         server.stopKeepingAlive();
-        if (health.announceStop() && settings.drainNoticeNs() > 0) {
+        if (!hasHandedOver && health.announceStop() && settings.drainNoticeNs() > 0) {
             log.accept("fails /ready, and keeps serving for " + FrontEndSettings.DRAIN_NOTICE);
             care.pause(TimeUnit.NANOSECONDS.toMillis(settings.drainNoticeNs()));
         }

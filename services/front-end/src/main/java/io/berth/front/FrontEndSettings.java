@@ -7,6 +7,7 @@ import io.berth.client.warmup.WarmUpSettings;
 import io.berth.config.ConfigurationException;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.ProcessProperties;
+import io.berth.config.RelaySetting;
 import io.berth.config.ResponsePorts;
 import io.berth.control.SelfRestart;
 import io.berth.front.access.AccessKeys;
@@ -94,6 +95,8 @@ public record FrontEndSettings(
     public static final String METRICS_ADDRESS = "berth.front.metrics.address";
     public static final int DEFAULT_PORT = 9_000;
 
+    private static final String BODY_MEMORY = "berth.front.body.memory";
+    private static final long RELAY_BODY_BYTES = 256L << 20;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long DAY = TimeUnit.DAYS.toNanos(1);
 
@@ -119,7 +122,19 @@ public record FrontEndSettings(
      * @throws ConfigurationException with a one-line message about the first invalid value.
      */
     public static FrontEndSettings load(final Path file, final Consumer<String> warnings) {
-        final ProcessProperties properties = ProcessProperties.load(file);
+        return read(ProcessProperties.load(file), warnings);
+    }
+
+    /** A worker's heap may be far larger than a front end's, so it must not decide the limits. */
+    static FrontEndSettings loadForRelay(final Path file, final Consumer<String> warnings) {
+        final long bodyBytes = Math.min(RELAY_BODY_BYTES, Runtime.getRuntime().maxMemory() / 3);
+        return read(
+                ProcessProperties.load(file).withDefault(BODY_MEMORY, Long.toString(bodyBytes)),
+                warnings);
+    }
+
+    private static FrontEndSettings read(
+            final ProcessProperties properties, final Consumer<String> warnings) {
         final Path accessKeys = properties.path(ACCESS_KEYS);
         final Path tlsKey = properties.path(TLS_KEY);
         final Path tlsDirectory = tlsDirectory(properties);
@@ -147,7 +162,7 @@ public record FrontEndSettings(
                                         1,
                                         1_000_000),
                                 properties.size(
-                                        "berth.front.body.memory",
+                                        BODY_MEMORY,
                                         Runtime.getRuntime().maxMemory() / 3,
                                         1 << 20,
                                         1L << 40),
@@ -174,7 +189,9 @@ public record FrontEndSettings(
                         HttpAddress.read(properties, METRICS_ADDRESS),
                         JwtSettings.read(properties),
                         RegistrySettings.read(properties));
-        SelfRestart.isSupervised(properties); // makes its key known
+        // Others use these keys, and reading them makes them known.
+        SelfRestart.isSupervised(properties);
+        RelaySetting.read(properties);
         properties.refuseUnknown("berth.");
         properties.warnings().forEach(warnings);
         if (!settings.requiresAccessKeys() && !settings.address.getAddress().isLoopbackAddress()) {

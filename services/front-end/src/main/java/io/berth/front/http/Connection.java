@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -307,6 +308,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 && account.delaysRejection()) {
             channel.eventLoop()
                     .schedule(() -> send(response), RejectionPace.DELAY_NS, TimeUnit.NANOSECONDS);
+        } else if (channel.eventLoop() instanceof final SingleThreadEventLoop loop
+                && loop.inEventLoop()) {
+            // The sandboxes get their next calls first, and run them while the responses are sent.
+            loop.executeAfterEventLoopIteration(() -> send(response));
         } else {
             channel.eventLoop().execute(() -> send(response));
         }
@@ -329,10 +334,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             write(LastHttpContent.EMPTY_LAST_CONTENT, this::finish);
         } else if (response.chunks() != null) {
             write(head, this::pull);
-        } else if (response.body().length > SLICE) {
-            channel.write(head, channel.voidPromise());
-            writeSlices(response.body(), 0, this::endBody);
-        } else if (isFrequent(head.status()) && !hasTls) {
+        } else if (isFrequent(head.status())
+                && !hasTls
+                && response.body().length <= ShortWrites.MAX_BYTES) {
             // Bypass the pipeline for speed. The encoder has no special rules for these statuses.
             waitForPeer();
             afterWrite(
@@ -341,6 +345,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
                             channel.pipeline().firstContext(),
                             List.of(bytesOf(head), response.body())),
                     this::finish);
+        } else if (response.body().length > SLICE) {
+            channel.write(head, channel.voidPromise());
+            writeSlices(response.body(), 0, this::endBody);
         } else {
             write(
                     new DefaultFullHttpResponse(

@@ -2,6 +2,7 @@ package io.berth.front.http;
 
 import io.berth.concurrent.Await;
 import io.berth.metrics.Samples;
+import io.berth.transport.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -10,20 +11,20 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.unix.UnixChannelOption;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -50,12 +51,10 @@ public final class HttpServer implements AutoCloseable {
                     .respectMaybeMoreData(false)
                     .maxMessagesPerRead(ACCEPTS_PER_TURN);
 
-    private final EventLoopGroup threads =
-            new MultiThreadIoEventLoopGroup(
-                    THREADS,
-                    new DefaultThreadFactory("berth-front-http", true),
-                    Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-    private final ChannelGroup connections = new DefaultChannelGroup(threads.next());
+    private final EventLoopGroup threads;
+    private final boolean ownsThreads;
+    private final ChannelGroup connections;
+
     private final HttpLimits limits;
     final Traffic traffic;
     private final RequestRouter dispatcher;
@@ -69,6 +68,19 @@ public final class HttpServer implements AutoCloseable {
             final Authenticator gate,
             final HttpLimits limits,
             final Consumer<String> log) {
+        this(routes, gate, limits, log, null);
+    }
+
+    /** Creates a server on event loops that outlive it, or on its own if they are null. */
+    public HttpServer(
+            final Routes routes,
+            final Authenticator gate,
+            final HttpLimits limits,
+            final Consumer<String> log,
+            final EventLoopGroup sharedLoops) {
+        ownsThreads = sharedLoops == null;
+        threads = ownsThreads ? EventLoops.open(THREADS, "berth-front-http") : sharedLoops;
+        connections = new DefaultChannelGroup(threads.next());
         this.limits = limits;
         traffic = new Traffic(limits);
         dispatcher = new RequestRouter(routes, gate, log);
@@ -110,6 +122,18 @@ public final class HttpServer implements AutoCloseable {
 
     /** Starts serving and returns the bound port, which the system chooses if the port is 0. */
     public int listen(final InetSocketAddress address) throws IOException {
+        return listen(address, false);
+    }
+
+    /**
+     * Starts serving. If {@code takesOver}, the port may still be served by the front end that this
+     * one replaces, so that no connection is refused between them.
+     */
+    public int listen(final InetSocketAddress address, final boolean takesOver) throws IOException {
+        final ChannelOption<Boolean> sharesPort =
+                Epoll.isAvailable()
+                        ? UnixChannelOption.SO_REUSEPORT
+                        : NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT);
         final ChannelFuture bound =
                 new ServerBootstrap()
                         .group(threads)
@@ -117,6 +141,7 @@ public final class HttpServer implements AutoCloseable {
                                 Epoll.isAvailable()
                                         ? EpollServerSocketChannel.class
                                         : NioServerSocketChannel.class)
+                        .option(sharesPort, takesOver)
                         .option(ChannelOption.RECVBUF_ALLOCATOR, accepts)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -133,6 +158,8 @@ public final class HttpServer implements AutoCloseable {
             throw new IOException(bound.cause().getMessage(), bound.cause());
         }
         listener = bound.channel();
+        // Only now, so that two front ends that start on one port by mistake do not share it.
+        listener.config().setOption(sharesPort, true);
         return ((InetSocketAddress) listener.localAddress()).getPort();
     }
 
@@ -160,6 +187,13 @@ public final class HttpServer implements AutoCloseable {
         traffic.isStopping = true;
     }
 
+    /** Closes the port, and gives each open connection this long to end with a last response. */
+    public void stopListening(final Duration limit) {
+        stopKeepingAlive();
+        listener.close().awaitUninterruptibly();
+        Await.until(limit, connections::isEmpty);
+    }
+
     /** Stops accepting requests and waits for those in flight. Returns false on timeout. */
     public boolean drain(final long limitNs) {
         if (listener != null) {
@@ -178,7 +212,11 @@ public final class HttpServer implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        if (ownsThreads) {
+            threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        } else {
+            connections.close().awaitUninterruptibly();
+        }
         if (handshakes != null) {
             handshakes.shutdownNow();
         }

@@ -3,8 +3,9 @@ package io.berth.front.warmup;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
-import io.aeron.logbuffer.Header;
 import io.berth.client.transport.BoundedAssembler;
+import io.berth.client.transport.LocalWorker;
+import io.berth.client.transport.MessagePipe;
 import io.berth.client.transport.PayloadChannels;
 import io.berth.client.transport.StreamPair;
 import io.berth.schemas.payload.BookingRefusedEncoder;
@@ -39,13 +40,19 @@ final class EchoWorker {
     private final OpenRunDecoder open = new OpenRunDecoder();
     private final RunDecoder run = new RunDecoder();
     private final ResultEncoder result = new ResultEncoder();
-    private final BoundedAssembler assembler = new BoundedAssembler(this::onMessage, () -> {});
+    private final BoundedAssembler assembler =
+            new BoundedAssembler(
+                    (buffer, offset, length, frame) -> respondOverAeron(buffer, offset), () -> {});
+    private final MessagePipe.Reader reader =
+            (buffer, offset, length, lent) -> respondInMemory(buffer, offset);
+    private final LocalWorker local;
     private final Aeron aeron;
     private final String endpoint;
     private final Subscription runs;
     private ExclusivePublication results;
 
-    EchoWorker(final Aeron aeron, final String endpoint) {
+    EchoWorker(final Aeron aeron, final String endpoint, final LocalWorker local) {
+        this.local = local;
         this.aeron = aeron;
         this.endpoint = endpoint;
         runs =
@@ -54,7 +61,10 @@ final class EchoWorker {
     }
 
     int poll() {
-        final int work = aeron.conductorAgentInvoker().invoke();
+        int work = aeron.conductorAgentInvoker().invoke();
+        for (final LocalWorker.Link link : local.links()) {
+            work += link.toWorker.poll(reader);
+        }
         if (results == null && !runs.hasNoImages()) {
             results =
                     aeron.addExclusivePublication(
@@ -68,18 +78,31 @@ final class EchoWorker {
     }
 
     /** Back pressure needs no handling, since the client resends its run. */
-    private void onMessage(
-            final DirectBuffer buffer, final int offset, final int length, final Header frame) {
-        if (header.wrap(buffer, offset).templateId() == OpenRunDecoder.TEMPLATE_ID) {
-            open.wrapAndApplyHeader(buffer, offset, header).wrapRun(view);
-            run.wrapAndApplyHeader(view, 0, header).wrapBody(body);
-            results.offer(
-                    out,
-                    0,
-                    run.sequence() > RUNS_PER_BOOKING && BookingMark.isBooking(run.payloadLength())
-                            ? refusal()
-                            : echo());
+    private void respondOverAeron(final DirectBuffer buffer, final int offset) {
+        if (isRun(buffer, offset)) {
+            results.offer(out, 0, response(), PayloadChannels.WORKER_VERSION);
         }
+    }
+
+    private void respondInMemory(final DirectBuffer buffer, final int offset) {
+        if (isRun(buffer, offset)) {
+            local.links()[0].toClient.offer(out, response(), null);
+        }
+    }
+
+    private boolean isRun(final DirectBuffer buffer, final int offset) {
+        if (header.wrap(buffer, offset).templateId() != OpenRunDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        open.wrapAndApplyHeader(buffer, offset, header).wrapRun(view);
+        run.wrapAndApplyHeader(view, 0, header).wrapBody(body);
+        return true;
+    }
+
+    private int response() {
+        return run.sequence() > RUNS_PER_BOOKING && BookingMark.isBooking(run.payloadLength())
+                ? refusal()
+                : echo();
     }
 
     private int echo() {

@@ -5,6 +5,7 @@ import io.berth.client.BerthClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientSettings;
+import io.berth.client.transport.LocalWorker;
 import io.berth.client.warmup.BlockingHttp;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.StandInLink;
@@ -56,7 +57,7 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
     private static final HttpLimits LIMITS = new HttpLimits(64, 1 << 20, TimeUnit.HOURS.toNanos(1));
 
     /** The number of concurrent calls in successive rounds. */
-    private static final int[] CALLERS = {1, 2, 1, 6, 1, 3};
+    private static final int[] CALLERS = {1, 2, 1, 8, 1, 1};
 
     /** Routed requests begin after the calls that delay the process's readiness. */
     private static final int FIRST_ROUTED_ROUND = 180;
@@ -70,7 +71,7 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
      */
     private static final int TLS_REUSE = 5;
 
-    private final BlockingHttp[] callers = new BlockingHttp[6];
+    private final BlockingHttp[] callers = new BlockingHttp[8];
     private final BerthClient client;
     private final HttpServer server;
     private final String request;
@@ -81,22 +82,26 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
     /**
      * @param isSigned whether the front end's real requests are signed.
      * @param certificate null without TLS.
+     * @param isShared whether the front end shares its process with a worker.
      */
     public FrontCallPath(
             final InvokeOptions options,
             final boolean isSigned,
-            final ServedCertificate certificate)
+            final ServedCertificate certificate,
+            final boolean isShared)
             throws IOException {
         tls = certificate == null ? null : new OwnTls(certificate.own());
         final int workerPort = StandInLink.freePortPair();
+        final LocalWorker local = LocalWorker.inOneCycle();
         client =
                 BerthClient.connect(
                         new InvokeClientContext()
+                                .localWorker(isShared ? local : null)
                                 .ingressEndpoints(StandInLink.INGRESS)
                                 .standIn(
                                         (link, handler) ->
                                                 new GrantingBalancer(
-                                                        link.aeron(), handler, workerPort)));
+                                                        link.aeron(), handler, workerPort, local)));
         final Routes routes =
                 routesTo(
                         chainTo(Invoker.of(client)),

@@ -2,6 +2,7 @@ package io.berth.front.warmup;
 
 import io.aeron.Aeron;
 import io.berth.client.transport.ClusterLinkHandler;
+import io.berth.client.transport.LocalWorker;
 import io.berth.client.warmup.StandInLink;
 import io.berth.schemas.protocol.BookingOverEncoder;
 import io.berth.schemas.protocol.CancelDecoder;
@@ -25,21 +26,39 @@ import org.agrona.DirectBuffer;
 /** Places every request of a client on an {@link EchoWorker}. */
 final class GrantingBalancer extends StandInLink {
     /** Fewer than the callers, so that calls also wait in the client. */
-    private static final int SLOTS = 3;
+    private static final int SLOTS = 2;
+
+    /** Beside a worker, one placement in this many still uses datagrams. */
+    private static final int LOCAL_SHARE = 6;
+
+    private static final String LOCAL_ENDPOINT = HOST + ":1";
 
     private final String endpoint;
     private final EchoWorker worker;
+    private final LocalWorker local;
     private long token;
 
-    GrantingBalancer(final Aeron aeron, final ClusterLinkHandler client, final int port) {
+    GrantingBalancer(
+            final Aeron aeron,
+            final ClusterLinkHandler client,
+            final int port,
+            final LocalWorker local) {
         super(client);
+        this.local = local;
+        local.workerId = ID;
+        local.open(LOCAL_ENDPOINT, () -> {});
         endpoint = HOST + ':' + port;
-        worker = new EchoWorker(aeron, endpoint);
+        worker = new EchoWorker(aeron, endpoint, local);
     }
 
     @Override
     protected int pollPeer(final long nowNs) {
         return worker.poll();
+    }
+
+    @Override
+    protected boolean hasPeerMessages() {
+        return local.links().length > 0 && local.links()[0].toWorker.hasMore();
     }
 
     @Override
@@ -86,6 +105,7 @@ final class GrantingBalancer extends StandInLink {
 
     private void place(final InvokeDecoder request) {
         token++;
+        final boolean isLocal = local.links().length > 0 && token % LOCAL_SHARE != 0;
         respond(
                 new PlacedEncoder()
                         .wrapAndApplyHeader(out, 0, outHeader)
@@ -96,7 +116,7 @@ final class GrantingBalancer extends StandInLink {
                         .requestSlot(request.requestSlot())
                         .invocationId(token)
                         .token(token)
-                        .workerId(ID)
+                        .workerId(isLocal ? ID : ID + 1)
                         .incarnation(ID)
                         .functionId(ID)
                         .timeoutNs(TIMEOUT_NS)
@@ -106,7 +126,7 @@ final class GrantingBalancer extends StandInLink {
                                         : request.payloadLength())
                         .kind(PlacementKind.WARM)
                         .availableCpu(CpuLoad.ONE)
-                        .endpoint(endpoint));
+                        .endpoint(isLocal ? LOCAL_ENDPOINT : endpoint));
     }
 
     private void end(final CancelDecoder request) {

@@ -380,7 +380,7 @@ class TlsTest {
         final ServerCertificate own =
                 new ServerCertificate(
                         made.resolve("rsa.crt"), made.resolve("rsa.key"), Clock.systemUTC());
-        try (FrontCallPath path = new FrontCallPath(InvokeOptions.defaults(), true, own)) {
+        try (FrontCallPath path = new FrontCallPath(InvokeOptions.defaults(), true, own, false)) {
             int calls = 0;
             for (int round = 0; round < 30; round++) {
                 calls += path.callFor(0);

@@ -6,14 +6,16 @@ import io.berth.client.InvokeOptions;
 import java.io.IOException;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class FrontCallPathTest {
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldServeCallsUnderSuccessiveBookings(final boolean isSigned) throws IOException {
-        try (FrontCallPath path = new FrontCallPath(InvokeOptions.defaults(), isSigned, null)) {
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void shouldServeCallsUnderSuccessiveBookings(final boolean isSigned, final boolean isShared)
+            throws IOException {
+        try (FrontCallPath path =
+                new FrontCallPath(InvokeOptions.defaults(), isSigned, null, isShared)) {
             int calls = 0;
             for (int round = 0; round < 240; round++) {
                 calls += path.callFor(0);
