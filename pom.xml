@@ -39,6 +39,7 @@
     <module>services/front-end</module>
     <module>services/event-store</module>
     <module>services/registry</module>
+    <module>services/relay</module>
     <module>ops-scripts</module>
     <module>proof/history</module>
     <module>proof/simulation</module>
@@ -123,6 +124,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>invoker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>authority</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>relay</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>

@@ -20,6 +20,7 @@
     <dependency><groupId>io.berth</groupId><artifactId>front-end</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>event-store</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId></dependency>
+    <dependency><groupId>io.berth</groupId><artifactId>relay</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>builds</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>deployments</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

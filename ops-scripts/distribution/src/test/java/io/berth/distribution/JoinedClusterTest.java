@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinedClusterTest {
     private static final String TOKEN = "berth-token-\\S+";
     private static final String RAN = "A function was deployed, ran in a sandbox";
+    private static final String IN_RELAY = "runs in the worker's process";
     private static final String PATIENTLY = " --connect-timeout 60s";
     private static final int NOTICE_S = 5;
     private static final String SECRET = "marked-secret-7f3a9c";
@@ -62,7 +63,9 @@ class JoinedClusterTest {
         final String join = find(printed, "berth join " + TOKEN);
         assertFinds(
                 setUp(hosts.get(1), join, true), "starts when these hosts have joined: 10.0.0.3\n");
-        assertFinds(setUp(hosts.get(2), join, true), RAN);
+        assertFinds(setUp(hosts.get(2), join + " --separate", true), RAN);
+        hosts.get(1).await("cat /var/log/berth-front-end.log", IN_RELAY);
+        hosts.get(2).run(1, "grep -r berth.relay.socket /etc/berth");
         assertFinds(operator.run(find(printed.replace(join, ""), "berth join " + TOKEN)), RAN);
 
         assertFinds(
@@ -221,6 +224,10 @@ class JoinedClusterTest {
                 server.run("berth init; cat .config/berth/domains"),
                 RAN,
                 "=https://apps.internal:9000");
+        assertFinds(
+                server.run("berth init --separate; grep -r relay.socket /etc/berth"),
+                "--separate has no effect",
+                "front-end.properties:berth.relay.socket=/var/lib/berth/worker/relay.socket");
     }
 
     @Test

@@ -112,6 +112,14 @@ public final class ClusterStartCommand extends ReportingCommand {
     private Integer httpPort;
 
     @Option(
+            names = "--separate",
+            negatable = true,
+            description =
+                    "Run the front end in a process of its own instead of in that of worker-0. Calls are slower, but"
+                            + " one crash does not end both (default: as at the last start, otherwise not).")
+    private Boolean separate;
+
+    @Option(
             names = "--trace-endpoint",
             paramLabel = "URL",
             description =
@@ -308,6 +316,9 @@ public final class ClusterStartCommand extends ReportingCommand {
             Checks.range("--http", httpPort, 1, 65_535);
             context.httpPort(httpPort);
         }
+        ifGiven(
+                separate == null && !LocalCluster.isIn(directory) ? Boolean.FALSE : separate,
+                context::separate);
         configureFrontEnd(context);
         ifGiven(startTimeout, timeout -> setStartTimeout(context, timeout));
         ifGiven(nodes, context::nodes);

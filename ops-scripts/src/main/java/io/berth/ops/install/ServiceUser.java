@@ -23,7 +23,8 @@ public final class ServiceUser {
 
     private static final String SANDBOXES = "sandboxes-";
     private static final Pattern OF_WORKER =
-            Pattern.compile("lost\\+found|worker\\.key|code|functions|(sandboxes|usage|nodes)-.*");
+            Pattern.compile(
+                    "lost\\+found|worker\\.key|relay\\.socket|code|functions|(sandboxes|usage|nodes)-.*");
     private static final int MAX_LINKS = 40;
 
     /** Null if files stay with the user of this process. */

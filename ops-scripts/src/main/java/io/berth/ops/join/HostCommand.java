@@ -56,6 +56,12 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                     "What this host runs: node, worker, front-end (default: all that the token allows; for init, all).")
     private List<String> roleNames = List.of();
 
+    @Option(
+            names = "--separate",
+            description =
+                    "On a new host, run the front end in a process of its own instead of in the worker's. Calls are slower, but one crash does not end both.")
+    private boolean separate;
+
     @Mixin private WorkerOptions worker;
 
     @Option(
@@ -132,7 +138,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
                 roles.contains(HostRole.FRONT_END));
         out.println();
         final HostSetup setup = new HostSetup(berth, output, roles, address);
-        setup.prepare(nodes, authority, worker.arguments());
+        setup.prepare(nodes, authority, worker.arguments(), separate);
         return setup;
     }
 

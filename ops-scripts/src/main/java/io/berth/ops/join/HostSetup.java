@@ -2,6 +2,7 @@ package io.berth.ops.join;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.berth.config.RelaySetting;
 import io.berth.errors.Failure;
 import io.berth.front.FrontEndSettings;
 import io.berth.isolation.ServiceEndpoints;
@@ -52,7 +53,11 @@ final class HostSetup {
     }
 
     /** Creates the settings and keys, and checks the host as the services' user. */
-    void prepare(final List<String> nodes, final String authority, final List<String> workerOptions)
+    void prepare(
+            final List<String> nodes,
+            final String authority,
+            final List<String> workerOptions,
+            final boolean separate)
             throws IOException {
         final String common = " --update --nodes " + String.join(",", nodes);
         if (!services.isEmpty()) {
@@ -85,12 +90,44 @@ final class HostSetup {
                                     HttpAddress.KEY,
                                     address + ':' + FrontEndSettings.DEFAULT_PORT)));
         }
+        chooseProcesses(separate);
         if (roles.contains(HostRole.OPERATOR)) {
             Identity.loadOrMake(HostFiles.keyOf(HostRole.OPERATOR));
         }
         for (final HostService service : services) {
             if (service != HostService.FRONT_END && !ServiceManager.isRunning(service)) {
                 examine(service);
+            }
+        }
+    }
+
+    /** Lets the front end of a new host join its worker. Any other host stays as it is. */
+    private void chooseProcesses(final boolean separate) throws IOException {
+        final List<HostService> both = List.of(HostService.WORKER, HostService.FRONT_END);
+        if (!services.containsAll(both)) {
+            return;
+        }
+        if (separate) {
+            if (both.stream()
+                    .noneMatch(
+                            service ->
+                                    service.stored(RelaySetting.KEY, RelaySetting.OFF)
+                                            .equalsIgnoreCase(RelaySetting.OFF))) {
+                output.warn(
+                        "--separate has no effect on a host that is set up: set %s=off in %s, and restart %s"
+                                .formatted(
+                                        RelaySetting.KEY,
+                                        HostService.FRONT_END.file(),
+                                        HostService.FRONT_END.unit()));
+            }
+        } else if (both.stream().allMatch(service -> before.get(service).isEmpty())) {
+            for (final HostService service : both) {
+                final HostSettings settings = new HostSettings(service.file());
+                settings.set(
+                        RelaySetting.KEY,
+                        null,
+                        HostFiles.keyOf(HostRole.WORKER).resolveSibling("relay.socket"));
+                settings.write(draft -> {});
             }
         }
     }

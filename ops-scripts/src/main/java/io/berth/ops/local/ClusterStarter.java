@@ -60,6 +60,12 @@ public final class ClusterStarter {
         cluster.processes()
                 .filter(process -> !process.isRunning())
                 .forEach(process -> process.warmUpFor(warmUp));
+        if (cluster.frontEnds().sharesAProcess()
+                && Runtime.getRuntime().availableProcessors()
+                        < cluster.nodes().size() + cluster.workers().size()) {
+            // These workers get only the calls that worker-0 leaves, and would take its CPU.
+            cluster.workers().stream().skip(1).forEach(LocalProcess::warmUpBriefly);
+        }
         startWorkers(warmUp);
         cluster.frontEnds().awaitReady();
         return leader;
@@ -101,7 +107,7 @@ public final class ClusterStarter {
             return;
         }
         progress.accept(missing(frontEnds.processes(), "front ends"));
-        frontEnds.start();
+        frontEnds.start(true);
     }
 
     /** Returns a message such as {@code starting 3 nodes} or {@code starting node-1}. */

@@ -29,6 +29,9 @@ final class JavaCommand {
                     // Optional: allows garbage-free datagram reads and polling of driver sockets.
                     "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
+    /** The heap of a process that has both a worker and a front end. */
+    static final List<String> OF_RELAY = List.of("-Xms64m", "-Xmx1536m", "-Xmn32m");
+
     /** Names a class-data archive of the jars on the class path. The long tests set it. */
     private static final String CLASS_ARCHIVE = "io.berth.class.archive";
 

@@ -7,6 +7,7 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.node.control.LocalControl;
 import io.berth.node.control.NodeControl;
+import io.berth.relay.BerthRelay;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -221,9 +221,12 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
             final String propertiesFile,
             final List<String> launcher) {
         final Path home = directory.resolve(name);
-        final Supplier<List<String>> command =
-                () -> {
+        final LocalProcess.Command command =
+                more -> {
+                    final boolean isRelay = LocalRelay.isIn(home);
                     final List<String> options = new ArrayList<>(jvmOptions);
+                    options.addAll(isRelay ? JavaCommand.OF_RELAY : List.of());
+                    options.addAll(more);
                     options.add(JavaCommand.gcLogOption(LocalProcess.gcLogIn(home)));
                     final List<String> words = new ArrayList<>(places.launcher(name));
                     words.addAll(launcher);
@@ -231,7 +234,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
                             JavaCommand.of(
                                     home,
                                     options,
-                                    mainClass,
+                                    isRelay ? BerthRelay.class.getName() : mainClass,
                                     home.resolve(propertiesFile).toString()));
                     return words;
                 };
@@ -366,7 +369,11 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
     }
 
     /** Starts a process of this cluster. Throws if the cluster was closed. */
-    public synchronized void start(final LocalProcess process) {
+    public void start(final LocalProcess process) {
+        start(process, process::start);
+    }
+
+    synchronized void start(final LocalProcess process, final Runnable how) {
         if (closed) {
             throw new Failure("the cluster is being stopped");
         }
@@ -380,7 +387,7 @@ public final class LocalCluster implements ClusterNodes, AutoCloseable {
         } catch (final IOException ex) {
             throw new Failure("cannot start a shell: " + Errors.reason(ex), ex);
         }
-        process.start();
+        how.run();
     }
 
     /** Adopts the client processes that another command started. */

@@ -1,5 +1,6 @@
 package io.berth.ops.local;
 
+import io.berth.config.RelaySetting;
 import io.berth.errors.UserError;
 import io.berth.front.BerthFrontEnd;
 import io.berth.storage.PrivateFiles;
@@ -34,9 +35,7 @@ public final class LocalClusterContext {
 
     /**
      * Options that cut the C2 compiler's CPU use: less inlining, few loop optimisations and higher
-     * thresholds. C1 starts sooner, so that rarely called functions do not stay interpreted. C2
-     * compiles untaken branches too, because a backlog would otherwise take them and discard the
-     * code.
+     * thresholds. C1 starts sooner, so that rarely called functions do not stay interpreted.
      */
     private static final List<String> THRIFTY_COMPILER =
             List.of(
@@ -45,8 +44,6 @@ public final class LocalClusterContext {
                     "-XX:InlineSmallCode=1000",
                     "-XX:LoopOptsCount=5",
                     "-XX:LoopUnrollLimit=0",
-                    "-XX:PerMethodTrapLimit=0",
-                    "-XX:PerBytecodeTrapLimit=0",
                     "-XX:Tier0InvokeNotifyFreqLog=6",
                     "-XX:Tier3InvocationThreshold=60",
                     "-XX:Tier4BackEdgeThreshold=400000",
@@ -92,6 +89,7 @@ public final class LocalClusterContext {
             new ArrayList<>(List.of("-Xms64m", "-Xmx768m", "-Xmn32m"));
     private int eventMembers;
     private int frontEnds;
+    private boolean isSeparate = true;
     private int httpPort;
     private ProcessPlaces places = ProcessPlaces.LOOPBACK;
 
@@ -311,6 +309,20 @@ public final class LocalClusterContext {
 
     int frontEnds() {
         return frontEnds;
+    }
+
+    /**
+     * Sets whether the first front end has a process of its own (the default), or joins that of
+     * worker-0. An existing cluster stays as it is unless this is called.
+     */
+    public LocalClusterContext separate(final boolean hasOwnProcess) {
+        isSeparate = hasOwnProcess;
+        given.add(RelaySetting.KEY);
+        return this;
+    }
+
+    boolean isSeparate() {
+        return isSeparate || frontEnds == 0;
     }
 
     /** Sets the first front end's port. The default, 0, means its previous port or a free one. */

@@ -44,6 +44,9 @@ public final class LocalFrontEnds {
     private final LocalClusterContext context;
     private final List<LocalProcess> processes;
 
+    /** Null if the cluster lacks a worker or a front end. */
+    private final LocalRelay relay;
+
     LocalFrontEnds(
             final LocalCluster cluster,
             final LocalClusterContext context,
@@ -51,6 +54,10 @@ public final class LocalFrontEnds {
         this.cluster = cluster;
         this.context = context;
         this.processes = processes;
+        relay =
+                processes.isEmpty() || cluster.workers().isEmpty()
+                        ? null
+                        : new LocalRelay(cluster.worker(0), processes.get(0));
     }
 
     /** Returns the wanted number of front ends, or more if the directory already has more. */
@@ -69,6 +76,11 @@ public final class LocalFrontEnds {
 
     public List<LocalProcess> processes() {
         return processes;
+    }
+
+    /** Whether the first front end runs in the process of worker-0 whenever that runs. */
+    public boolean sharesAProcess() {
+        return relay != null && relay.isOn();
     }
 
     /** Returns the URL at which a front end last started, such as {@code http://127.0.0.1:9000}. */
@@ -216,12 +228,19 @@ public final class LocalFrontEnds {
 
     /** Starts the stopped front ends and waits until they listen. */
     public void start() {
+        start(false);
+    }
+
+    /**
+     * If {@code withWorker}, a stopped worker that shares its process with a front end starts too.
+     */
+    void start(final boolean withWorker) {
         try {
             for (final LocalProcess process : processes) {
                 final int given = process == processes.get(0) ? context.httpPort() : 0;
                 // Retry, because another cluster that is starting may take the port first.
                 for (int i = 0; i < MAX_TRIES && !process.isRunning(); i++) {
-                    startAt(process, given);
+                    startAt(process, given, withWorker && process == processes.get(0));
                     if (given != 0 || process.exitCode().orElse(0) == BerthFrontEnd.USAGE) {
                         break;
                     }
@@ -233,7 +252,8 @@ public final class LocalFrontEnds {
         cluster.failIfEnded(processes);
     }
 
-    private void startAt(final LocalProcess process, final int givenPort) throws IOException {
+    private void startAt(final LocalProcess process, final int givenPort, final boolean withWorker)
+            throws IOException {
         final InetSocketAddress former = address(process);
         final int port =
                 givenPort != 0
@@ -242,12 +262,24 @@ public final class LocalFrontEnds {
         PropertiesFile.update(
                 file(process), Map.of(HttpAddress.KEY, former.getHostString() + ':' + port));
         final long logged = process.logFile().toFile().length();
-        cluster.start(process);
+        final boolean startsBoth = withWorker && sharesAProcess() && !cluster.worker(0).isRunning();
+        if (startsBoth) {
+            tellWorkers();
+            cluster.start(cluster.worker(0), relay::startBoth);
+        } else {
+            cluster.start(process);
+        }
         await(process, "listen", () -> saysThatItListens(process, logged));
+        // If the front end has logged no failure, the worker has ended their process.
+        if (startsBoth
+                && (process.logFile().toFile().length() == logged
+                        || saysThatItListens(process, logged))) {
+            cluster.failIfEnded(List.of(cluster.worker(0)));
+        }
     }
 
     /** Checks the log instead of the port, where another process might be listening. */
-    private static boolean saysThatItListens(final LocalProcess process, final long from) {
+    static boolean saysThatItListens(final LocalProcess process, final long from) {
         try (InputStream log = Files.newInputStream(process.logFile())) {
             log.skipNBytes(from);
             return new String(log.readAllBytes(), UTF_8).contains(BerthFrontEnd.LISTENS);

@@ -1,5 +1,6 @@
 package io.berth.ops.local;
 
+import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.WarmUpSettings;
 import io.berth.concurrent.Await;
 import io.berth.errors.Failure;
@@ -8,11 +9,12 @@ import io.berth.metrics.HttpAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Supplier;
 
 /**
  * One process of a local cluster, with its command, log and pid file. Other commands identify it by
@@ -22,15 +24,24 @@ public final class LocalProcess {
     private static final Duration AFTER_KILL = Duration.ofSeconds(5);
 
     private final String name;
-    private final Supplier<List<String>> command;
+    private final Command command;
     private final Path directory;
     private final Path aeronDirectory;
     private volatile Process child;
     private Duration nextWarmUp = Duration.ZERO;
+    private boolean warmsUpBriefly;
+
+    /** Set for the worker and the front end that may share a process. */
+    LocalRelay relay;
+
+    /** Builds the command line of the process, with further options for its JVM. */
+    interface Command {
+        List<String> with(List<String> jvmOptions);
+    }
 
     LocalProcess(
             final String name,
-            final Supplier<List<String>> command,
+            final Command command,
             final Path directory,
             final Path aeronDirectory) {
         this.name = name;
@@ -78,7 +89,11 @@ public final class LocalProcess {
     /** Returns the process that was last started in this directory, running or not. */
     public Optional<ProcessIdentity> identity() {
         return ProcessIdentity.read(pidFile())
-                .filter(started -> !started.isAlive() || !started.isElsewhere(directory));
+                .filter(
+                        started ->
+                                !started.isAlive()
+                                        || !started.isElsewhere(directory)
+                                        || relay != null && !started.isElsewhere(relay.home()));
     }
 
     /** Returns the process that has the pid of {@link #identity()}, if there is one. */
@@ -96,14 +111,40 @@ public final class LocalProcess {
         nextWarmUp = limit;
     }
 
+    /** Lets the next start make only the first calls of its warm-up. */
+    void warmUpBriefly() {
+        warmsUpBriefly = true;
+    }
+
     /** Starts the process, without waiting for it to be ready. */
     public void start() {
         if (isRunning()) {
             throw new UserError(name + " is already running");
         }
+        if (relay == null) {
+            launch(List.of(), List.of());
+        } else {
+            relay.start(this);
+        }
+    }
+
+    /** Records that this role has started in the process of another. */
+    void runsIn(final LocalProcess host) {
+        child = host.child;
+        try {
+            Files.deleteIfExists(downFile());
+            Files.copy(host.pidFile(), pidFile(), StandardCopyOption.REPLACE_EXISTING);
+        } catch (final IOException ex) {
+            throw new Failure("cannot start " + name + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    void launch(final List<String> jvmOptions, final List<String> arguments) {
+        final List<String> words = new ArrayList<>(command.with(jvmOptions));
+        words.addAll(arguments);
         try {
             final ProcessBuilder builder =
-                    new ProcessBuilder(command.get())
+                    new ProcessBuilder(words)
                             .directory(directory.toFile())
                             .redirectErrorStream(true)
                             .redirectInput(
@@ -118,7 +159,14 @@ public final class LocalProcess {
                                     key.startsWith("BERTH_")
                                             && !key.equals(WarmUpSettings.CALLS_VARIABLE));
             builder.environment().put(WarmUpSettings.WAIT_VARIABLE, nextWarmUp.toMillis() + "ms");
+            if (warmsUpBriefly) {
+                builder.environment()
+                        .putIfAbsent(
+                                WarmUpSettings.CALLS_VARIABLE,
+                                Integer.toString(CallWarmUp.FIRST_CALLS));
+            }
             nextWarmUp = Duration.ZERO;
+            warmsUpBriefly = false;
             Files.deleteIfExists(downFile());
             final Process process = builder.start();
             child = process;
@@ -167,6 +215,9 @@ public final class LocalProcess {
     /** Stops the process and keeps it down. Returns false if it had to be killed. */
     public boolean stop(final Duration grace) {
         keepDown();
+        if (relay != null) {
+            relay.beforeStop(this);
+        }
         signal(Signal.TERM);
         // A process paused by SIGSTOP must resume to handle SIGTERM.
         signal(Signal.CONT);
@@ -180,7 +231,8 @@ public final class LocalProcess {
 
     /** Sends a signal, and returns whether the process existed to receive it. */
     public boolean signal(final Signal signal) {
-        return identity().map(signal::sendTo).orElse(false);
+        return signal == Signal.TERM && relay != null && relay.terminate(this)
+                || identity().map(signal::sendTo).orElse(false);
     }
 
     /** Waits for the process to exit. Returns false on timeout. */

@@ -1,6 +1,7 @@
 package io.berth.ops.local;
 
 import io.berth.config.ProcessProperties;
+import io.berth.config.RelaySetting;
 import io.berth.metrics.HttpAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ public final class LocalSettings {
             plan(
                     process.directory().resolve(WORKER_FILE),
                     workerPlaces(worker, process),
-                    workerSettings(worker),
+                    workerSettings(worker, process),
                     context.workerProperties());
         }
         for (int member = 0; member < cluster.eventMembers().size(); member++) {
@@ -187,8 +188,13 @@ public final class LocalSettings {
         return places;
     }
 
-    private Map<String, String> workerSettings(final int worker) {
+    private Map<String, String> workerSettings(final int worker, final LocalProcess process) {
         final Map<String, String> settings = new LinkedHashMap<>();
+        // Release 0.4 refuses the key, so a cluster that never had it does not get it.
+        if (worker == 0 && (!context.isSeparate() || LocalRelay.isIn(process.directory()))) {
+            settings.put(
+                    RelaySetting.KEY, context.isSeparate() ? RelaySetting.OFF : LocalRelay.SOCKET);
+        }
         settings.put("berth.worker.zone", Integer.toString(worker % ZONES));
         settings.put(WORKER_MEMORY, Integer.toString(context.workerMemoryMb()));
         settings.put(WORKER_SANDBOXES, Integer.toString(context.workerMaxSandboxes()));

@@ -85,7 +85,7 @@ final class OrphanWatch implements AutoCloseable {
         try {
             return Files.isSameFile(process.resolve("cwd"), home)
                     && Files.readString(process.resolve("cmdline"))
-                            .matches("(?s).*\\Q" + home + "\\E/\\w+\\.properties\0");
+                            .matches("(?s).*\\Q" + home + "\\E/\\w+\\.properties\0.*");
         } catch (final IOException ex) {
             return false;
         }

@@ -158,7 +158,7 @@ class SupervisorTest {
         process =
                 new LocalProcess(
                         "it",
-                        () -> List.of("/bin/sh", "-c", script),
+                        options -> List.of("/bin/sh", "-c", script),
                         directory,
                         directory.resolve("no"));
         process.start();

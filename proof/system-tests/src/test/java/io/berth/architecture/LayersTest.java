@@ -91,8 +91,10 @@ class LayersTest {
             front-end     BASE client code-store event-client http-routes catalog invoker
             front-end     templates deployments images
             event-store   BASE client code-store event-client invoker authority cluster-node
+            relay         BASE client worker front-end
             ops-scripts   BASE client code-store event-client http-routes catalog templates
             ops-scripts   images builds deployments isolation authority cluster-node worker front-end event-store registry
+            ops-scripts   relay
             history       worker
             benchmarks    PROOF
             simulation    PROOF worker history

@@ -1,0 +1,4 @@
+/**
+ * Runs a front end in the process of its host's worker, so that calls pass between them in memory.
+ */
+package io.berth.relay;
