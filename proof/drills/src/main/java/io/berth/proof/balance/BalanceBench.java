@@ -53,6 +53,7 @@ public final class BalanceBench implements AutoCloseable {
             switch (part) {
                 case HAPROXY -> new StandardCases(on, ofPart).besideHaproxy(peers);
                 case NGINX -> new StandardCases(on, ofPart).besideNginx(peers);
+                case SEPARATE, OTHER_HOST -> new StandardCases(on, ofPart).acrossProcesses(peers);
                 case BURSTS -> new StandardCases(on, ofPart).bursts();
                 case LONG_CALLS -> new FurtherCases(on, ofPart).longCalls(peers);
                 case MIX -> new FurtherCases(on, ofPart).mix(peers);

@@ -17,9 +17,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -148,11 +150,16 @@ public final class CostBench implements AutoCloseable {
 
     private static ThreadTimes timesOf(final LocalCluster cluster) {
         final ThreadTimes times = new ThreadTimes();
-        for (final LocalProcess process : cluster.processes().toList()) {
+        final Set<ProcessHandle> counted = new HashSet<>();
+        // A front end in a worker's process counts as part of that worker.
+        for (final LocalProcess process :
+                Stream.concat(cluster.workers().stream(), cluster.processes()).toList()) {
             final ProcessHandle handle =
                     process.handle().orElseThrow(() -> new Failure(process.name() + " has exited"));
-            times.add(process.name().substring(0, process.name().lastIndexOf('-')), handle);
-            handle.descendants().forEach(child -> times.add("sandboxes", child));
+            if (counted.add(handle)) {
+                times.add(process.name().substring(0, process.name().lastIndexOf('-')), handle);
+                handle.descendants().forEach(child -> times.add("sandboxes", child));
+            }
         }
         return times;
     }
@@ -181,11 +188,11 @@ public final class CostBench implements AutoCloseable {
     }
 
     private Sample idle(final String build) {
-        final Supplier<ThreadTimes> times = servers.get(build).times;
+        final Server server = servers.get(build);
         final double seconds = IDLE_TURNS * settings.turnS();
-        final ThreadTimes before = times.get();
+        final ThreadTimes before = server.times.get();
         bed.pass(Duration.ofMillis(Math.round(1e3 * seconds)));
-        return new Sample(new Turn(0, 0, 0, 0), times.get().since(before, seconds));
+        return new Sample(new Turn(0, 0, 0, 0), costsOf(server, before, seconds));
     }
 
     private Sample sample(final String name, final Measurement<URI, Turn, IOException> load)
@@ -198,9 +205,17 @@ public final class CostBench implements AutoCloseable {
         }
         return new Sample(
                 turn,
-                server.times
-                        .get()
-                        .since(before, Math.max(1, turn.callsPerSecond()) * settings.turnS()));
+                costsOf(server, before, Math.max(1, turn.callsPerSecond()) * settings.turnS()));
+    }
+
+    /** Scripts read the cost of a cluster's front end, so it is 0 if the worker's includes it. */
+    private static Map<String, ThreadTimes.Cost> costsOf(
+            final Server server, final ThreadTimes before, final double operations) {
+        final Map<String, ThreadTimes.Cost> costs = server.times.get().since(before, operations);
+        if (costs.containsKey("worker")) {
+            costs.putIfAbsent("front-end", ThreadTimes.Cost.NONE);
+        }
+        return costs;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.berth.errors.UserError;
 import io.berth.ops.output.Choices;
+import io.berth.proof.partition.NetworkNamespaces;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,15 @@ public final class Host {
             if (missing.isPresent()) {
                 return Optional.of(
                         name + " " + missing.get() + ", or select other parts with --only");
+            }
+            if (part == Part.OTHER_HOST && NetworkNamespaces.unavailable().isPresent()) {
+                return NetworkNamespaces.unavailable()
+                        .map(
+                                reason ->
+                                        name
+                                                + " cannot run, because "
+                                                + reason
+                                                + ": select other parts with --only");
             }
             if (part.layout().isPinned() && cpus.size() < part.layout().workers()) {
                 return Optional.of(

@@ -1,6 +1,7 @@
 package io.berth.proof.balance;
 
 import io.berth.code.FunctionRuntime;
+import io.berth.proof.balance.Rounds.Pairs;
 import io.berth.proof.front.Turn;
 import io.berth.proof.front.Wrk;
 import io.berth.proof.load.EchoScript;
@@ -42,14 +43,15 @@ final class OpenLoopCases {
         final double rate = 0.15 * capacity;
         count("a new cluster", WARM, 0.08 * capacity, NOTHING, 3);
         closedLoop(berth, 10 * turn);
-        rounds.p99(
-                "steady",
+        final Pairs steady =
                 rounds.inTurns(
                         "steady",
                         () -> callers.offer(berth, WARM, rate, turn, NOTHING),
                         "nginx",
-                        () -> callers.offer(nginx, WARM, rate, turn, NOTHING)),
-                2.5);
+                        () -> callers.offer(nginx, WARM, rate, turn, NOTHING));
+        rounds.p50("steady", steady, 1.1);
+        rounds.p99("steady", steady, 1.5);
+
         count(
                 "the front end stalls",
                 WARM,

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a user would run instead of Berth: two servers behind HAProxy or nginx, on loopback. */
+/** What a user would run instead of Berth: two servers behind HAProxy or nginx. */
 final class Peers implements AutoCloseable {
     /** HAProxy's best {@code maxconn} for a CPU-bound server: one request runs and one is ready. */
     static final int COMPUTING_REQUESTS = 2;
@@ -62,8 +62,8 @@ final class Peers implements AutoCloseable {
                 uwsgi_temp_path uwsgi;
                 keepalive_requests 1000000000;
                 upstream servers {
-                    server 127.0.0.1:%2$d;
-                    server 127.0.0.1:%3$d;
+                    server %4$s:%2$d;
+                    server %4$s:%3$d;
                     keepalive 128;
                     keepalive_requests 1000000000;
                 }
@@ -98,6 +98,7 @@ final class Peers implements AutoCloseable {
             final int port = ports.next();
             serve(
                     "the Python server",
+                    LOOPBACK,
                     port,
                     host.onCpuOf(worker, host.program("python3"), script, Integer.toString(port)));
             servers.add(port);
@@ -113,6 +114,7 @@ final class Peers implements AutoCloseable {
                         ".cfg", HAPROXY.formatted(port, servers.get(0), servers.get(1), requests));
         return serve(
                 "HAProxy",
+                LOOPBACK,
                 port,
                 List.of(host.program("haproxy"), "-db", "-f", settings.toString()));
     }
@@ -122,21 +124,31 @@ final class Peers implements AutoCloseable {
         return haproxy(pythonServers(function), COMPUTING_REQUESTS);
     }
 
-    /** Starts nginx in front of two Node servers for the function. */
+    /**
+     * Starts nginx in front of two Node servers for the function, on the host of the first worker.
+     */
     URI nginx(final String function) throws IOException {
         final String script = bed.write(".cjs", function + Scripts.NODE_SERVER).toString();
         final List<Integer> servers = List.of(ports.next(), ports.next());
         for (final int server : servers) {
             serve(
                     "the Node server",
+                    bed.workerHost(),
                     server,
-                    List.of(host.program("node"), script, Integer.toString(server)));
+                    bed.onWorkerHost(
+                            host.program("node"),
+                            script,
+                            Integer.toString(server),
+                            bed.workerHost()));
         }
         final int port = ports.next();
         final Path settings =
-                bed.write(".conf", NGINX.formatted(port, servers.get(0), servers.get(1)));
+                bed.write(
+                        ".conf",
+                        NGINX.formatted(port, servers.get(0), servers.get(1), bed.workerHost()));
         return serve(
                 "nginx",
+                LOOPBACK,
                 port,
                 List.of(
                         host.program("nginx"),
@@ -146,19 +158,20 @@ final class Peers implements AutoCloseable {
                         settings.toString()));
     }
 
-    private URI serve(final String name, final int port, final List<String> command)
+    private URI serve(
+            final String name, final String address, final int port, final List<String> command)
             throws IOException {
         final Path log = bed.write(".log", "");
         final Process process = processes.start(command, log);
         names.put(process.toHandle(), name);
-        bed.await(name + " to listen", () -> !process.isAlive() || listens(port));
+        bed.await(name + " to listen", () -> !process.isAlive() || listens(address, port));
         if (!process.isAlive()) {
             throw new Failure(
                     name
                             + " has exited: "
                             + PlainText.printable(String.join(" ", Files.readAllLines(log))));
         }
-        return URI.create("http://" + LOOPBACK + ":" + port + "/");
+        return URI.create("http://" + address + ":" + port + "/");
     }
 
     ThreadTimes times() {
@@ -167,9 +180,9 @@ final class Peers implements AutoCloseable {
         return times;
     }
 
-    private static boolean listens(final int port) {
+    private static boolean listens(final String address, final int port) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(LOOPBACK, port));
+            socket.connect(new InetSocketAddress(address, port));
             return true;
         } catch (final IOException notYet) {
             return false;

@@ -62,7 +62,7 @@ final class Scripts {
               request.on("end", async () => response.end(JSON.stringify(await exports.handler(JSON.parse(event)))));
             });
             server.keepAliveTimeout = 0;
-            server.listen(Number(process.argv[2]), "127.0.0.1");
+            server.listen(Number(process.argv[2]), process.argv[3]);
             """;
 
     /** A shell loop that competes for a whole CPU. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The twelve cases with short calls: comparisons with HAProxy and nginx, and bursts. */
+/** The cases with short calls: comparisons with HAProxy and nginx, and bursts. */
 final class StandardCases {
     private static final int MANY = 64;
     private static final int NEIGHBOURS = 48;
@@ -126,21 +126,38 @@ final class StandardCases {
 
     /** Compares Berth with nginx, using an empty Node function to show the overhead per call. */
     void besideNginx(final Peers peers) throws IOException {
-        final URI berth =
-                verified(bed.deploy("hello", FunctionRuntime.NODE, Scripts.NODE_EMPTY).get(0));
+        final URI berth = warmedNodeFunction();
         final URI peer = verified(peers.nginx(Scripts.NODE_EMPTY));
-        warmUp(berth, 8, COMPILING_TURNS);
         rounds.p50(
-                "1 caller", rounds.inTurns("1 caller", load(berth, 1), "nginx", load(peer, 1)), 2);
+                "1 caller", rounds.inTurns("1 caller", load(berth, 1), "nginx", load(peer, 1)), 1);
 
         // Measure 8 callers first, because the sandboxes started for 64 callers would stay.
         final List<Turn> few = rounds.alone("8 callers", load(berth, 8));
         final Pairs many =
                 rounds.inTurns("64 callers", load(berth, MANY), "nginx", load(peer, MANY));
 
-        rounds.rate("64 callers", many, 0.6);
-        rounds.p99("64 callers", many, 2);
+        rounds.rate("64 callers", many, 1.2);
+        rounds.p99("64 callers", many, 1.2);
         rounds.rate("64 callers", new Pairs("8 callers", many.berth(), few), 1);
+    }
+
+    /** The same, with the front end and the worker in two processes. */
+    void acrossProcesses(final Peers peers) throws IOException {
+        final URI berth = warmedNodeFunction();
+        final URI peer = verified(peers.nginx(Scripts.NODE_EMPTY));
+        rounds.p50(
+                "1 caller", rounds.inTurns("1 caller", load(berth, 1), "nginx", load(peer, 1)), 2);
+        rounds.rate(
+                "64 callers",
+                rounds.inTurns("64 callers", load(berth, MANY), "nginx", load(peer, MANY)),
+                0.9);
+    }
+
+    private URI warmedNodeFunction() throws IOException {
+        final URI berth =
+                verified(bed.deploy("hello", FunctionRuntime.NODE, Scripts.NODE_EMPTY).get(0));
+        warmUp(berth, 8, COMPILING_TURNS);
+        return berth;
     }
 
     void bursts() throws IOException {

@@ -7,9 +7,11 @@ import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.local.LocalProcess;
+import io.berth.ops.local.ProcessPlaces;
 import io.berth.proof.front.HttpCaller;
 import io.berth.proof.front.Wrk;
 import io.berth.proof.harness.Harness;
+import io.berth.proof.partition.NetworkNamespaces;
 import io.berth.proof.process.ProcessFunctions;
 import java.io.IOException;
 import java.net.URI;
@@ -18,17 +20,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A cluster with the settings of {@code berth cluster start}, and the benchmark's other programs.
  */
 final class Testbed extends Harness {
     private static final int WORKER_MEMORY_MB = 8_192;
+    private static final String WORKER = "worker-0";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Host host;
     private Path scratch;
     private long stepsPerSecond;
+    private ProcessPlaces places = ProcessPlaces.LOOPBACK;
 
     Testbed(final Host host, final Consumer<String> steps) {
         super(steps);
@@ -47,15 +52,44 @@ final class Testbed extends Harness {
             stepsPerSecond =
                     Long.parseLong(host.run(host.program("python3"), "-c", Scripts.CALIBRATION));
         }
+        if (layout.hosting() == Part.Hosting.TWO_HOSTS) {
+            places = workerIn(own(NetworkNamespaces.create(List.of(WORKER))));
+        }
         start(
                 newCluster()
                         .records(false)
                         .workers(layout.workers())
                         .frontEnds(layout.frontEnds())
+                        .separate(layout.hosting() != Part.Hosting.COMBINED)
+                        .places(places)
                         .workerMemoryMb(WORKER_MEMORY_MB));
         for (int worker = 0; layout.isPinned() && worker < layout.workers(); worker++) {
             pin(worker);
         }
+    }
+
+    private static ProcessPlaces workerIn(final NetworkNamespaces network) {
+        return new ProcessPlaces() {
+            @Override
+            public String host(final String process) {
+                return network.host(WORKER.equals(process) ? WORKER : NetworkNamespaces.OUTSIDE);
+            }
+
+            @Override
+            public List<String> launcher(final String process) {
+                return WORKER.equals(process) ? network.launcher(WORKER) : List.of();
+            }
+        };
+    }
+
+    /** Returns the address of the first worker's host. */
+    String workerHost() {
+        return places.host(WORKER);
+    }
+
+    /** Wraps a command so that it runs on that host. */
+    List<String> onWorkerHost(final String... command) {
+        return Stream.concat(places.launcher(WORKER).stream(), Stream.of(command)).toList();
     }
 
     /** Pins a worker to its CPU. Its sandboxes inherit the affinity. */

@@ -11,6 +11,7 @@ import io.berth.proof.balance.BalanceBench;
 import io.berth.proof.balance.Comparison;
 import io.berth.proof.balance.Host;
 import io.berth.proof.balance.Part;
+import io.berth.proof.partition.NetworkNamespaces;
 import io.berth.text.PlainText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ final class BenchBalanceCommand extends ReportingCommand {
             names = "--only",
             paramLabel = "A,B,…",
             description =
-                    "Only these parts: haproxy, nginx, bursts, long-calls, mix, unequal, front-ends, open-loop (default: all).")
+                    "Only these parts: haproxy, nginx, separate, other-host, bursts, long-calls, mix, unequal, front-ends, open-loop (default: all, but other-host only for root).")
     private String only;
 
     @Option(
@@ -55,8 +56,7 @@ final class BenchBalanceCommand extends ReportingCommand {
     protected void execute() {
         Checks.range("--rounds", rounds, 1, 100);
         checkTurn(turn);
-        final List<Part> parts =
-                only == null ? Choices.of(Part.class) : Benchmarks.parts(Part.class, only);
+        final List<Part> parts = only == null ? defaultParts() : Benchmarks.parts(Part.class, only);
         final Host host = Host.local();
         host.obstacle(parts)
                 .ifPresent(
@@ -80,6 +80,13 @@ final class BenchBalanceCommand extends ReportingCommand {
         if (!report.failures().isEmpty()) {
             throw new Failure("calls failed: " + String.join("; ", report.failures()));
         }
+    }
+
+    private static List<Part> defaultParts() {
+        final boolean hasNamespaces = NetworkNamespaces.unavailable().isEmpty();
+        return Choices.of(Part.class).stream()
+                .filter(part -> hasNamespaces || part != Part.OTHER_HOST)
+                .toList();
     }
 
     private void print(final List<Comparison> comparisons) {

@@ -14,6 +14,7 @@ import io.berth.ops.local.ClusterHistory;
 import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
+import io.berth.ops.local.LocalProcess;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.failover.ElectionTimer;
 import io.berth.proof.harness.Harness;
@@ -91,6 +92,7 @@ public final class SoakTool extends Harness {
         } else {
             context.workerMemoryMb(WORKER_MEMORY_MB)
                     .frontEnds(1)
+                    .separate(false)
                     // A call is lost if it is sent just as its connection is closed for idleness.
                     .frontEndProperty("berth.front.idle.timeout", "24h");
             if (!new InvokeClientContext().bookings()) {
@@ -276,7 +278,9 @@ public final class SoakTool extends Harness {
     private ResourceWatch watch(final LocalCluster cluster) {
         final List<WatchedProcess> watched = new ArrayList<>();
         if (cluster != null) {
-            cluster.processes().map(WatchedProcess::of).forEach(watched::add);
+            cluster.processes()
+                    .map(process -> WatchedProcess.of(process, hostOf(process, cluster)))
+                    .forEach(watched::add);
         }
         watched.add(WatchedProcess.self("soak"));
         final SoakSettings.Maintenance maintenance = settings.maintenance();
@@ -289,6 +293,14 @@ public final class SoakTool extends Harness {
             watch.watchSandboxes(() -> startedByWorkers(cluster));
         }
         return watch;
+    }
+
+    /** Returns the worker whose JVM the role shares, or the role itself. */
+    private static LocalProcess hostOf(final LocalProcess role, final LocalCluster cluster) {
+        return cluster.workers().stream()
+                .filter(worker -> role.isRunning() && worker.identity().equals(role.identity()))
+                .findFirst()
+                .orElse(role);
     }
 
     private static List<ProcessHandle> startedByWorkers(final LocalCluster cluster) {

@@ -48,12 +48,17 @@ public record WatchedProcess(
 
     /** A process of a local cluster. */
     public static WatchedProcess of(final LocalProcess process) {
+        return of(process, process);
+    }
+
+    /** A role of a local cluster that runs in the JVM of {@code host}. */
+    public static WatchedProcess of(final LocalProcess process, final LocalProcess host) {
         return new WatchedProcess(
                 process.name(),
                 () -> pidOf(process),
                 process.directory(),
                 process.aeronDirectory(),
-                process.gcLog());
+                host.gcLog());
     }
 
     private static OptionalLong pidOf(final LocalProcess process) {

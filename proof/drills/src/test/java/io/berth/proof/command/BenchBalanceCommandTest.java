@@ -31,7 +31,7 @@ class BenchBalanceCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--only=mix,ngnix | --only: there is no part 'ngnix'; choose haproxy, nginx, bursts, long-calls, mix, unequal, front-ends or open-loop",
+                "--only=mix,ngnix | --only: there is no part 'ngnix'; choose haproxy, nginx, separate, other-host, bursts, long-calls, mix, unequal, front-ends or open-loop",
                 "--rounds=0       | --rounds is 1 to 100",
                 "--turn=1500ms    | --turn must be whole seconds from 1s to 60s",
             })
@@ -52,7 +52,7 @@ class BenchBalanceCommandTest {
 
         final String out =
                 BERTH.ok(
-                        "bench balance --only=bursts,front-ends --rounds=1 --turn=1s --json="
+                        "bench balance --only=other-host,bursts,front-ends --rounds=1 --turn=1s --json="
                                 + json);
 
         final Map<String, Integer> cases = new TreeMap<>();
@@ -63,7 +63,7 @@ class BenchBalanceCommandTest {
                     target::toString);
             assertHas(out, target.get("name").asText());
         }
-        assertEquals(Map.of("bursts", 2, "front-ends", 3), cases);
+        assertEquals(Map.of("other-host", 2, "bursts", 2, "front-ends", 3), cases);
         assertTrue(
                 Await.until(
                         Duration.ofSeconds(30),

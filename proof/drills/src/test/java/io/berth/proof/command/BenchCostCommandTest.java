@@ -1,6 +1,7 @@
 package io.berth.proof.command;
 
 import static io.berth.testing.Berth.BERTH;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -29,12 +30,16 @@ class BenchCostCommandTest {
         final Path json = directory.resolve("cost.json");
         BERTH.ok("bench cost --turn=1s --warm-up=1s", "--json=" + json);
         final JsonNode report = new ObjectMapper().readTree(json.toFile());
-        for (final String process : List.of("front-end", "worker", "sandboxes", "node")) {
+        for (final String process : List.of("worker", "sandboxes", "node")) {
             final JsonNode cost = report.at("/costs/64 callers, Berth/" + process);
             assertTrue(
                     cost.path("cpuUs").asDouble() > 0 && cost.path("switches").asDouble() > 0,
                     report::toString);
         }
+        assertEquals(
+                0,
+                report.at("/costs/64 callers, Berth/front-end/cpuUs").asDouble(-1),
+                "the worker's cost includes the front end");
         assertTrue(report.at("/figures/0/ratios/nginx/low").asDouble() > 0, report::toString);
     }
 }
