@@ -115,8 +115,8 @@ public final class ClusterStartCommand extends ReportingCommand {
             names = "--separate",
             negatable = true,
             description =
-                    "Run the front end in a process of its own instead of in that of worker-0. Calls are slower, but"
-                            + " one crash does not end both (default: as at the last start, otherwise not).")
+                    "With --separate, the front end has a process of its own instead of sharing that of worker-0. Calls are slower, but"
+                            + " one crash does not end both (default: as at the last start, otherwise shared).")
     private Boolean separate;
 
     @Option(
