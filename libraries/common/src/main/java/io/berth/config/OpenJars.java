@@ -62,10 +62,11 @@ public final class OpenJars {
             }
         }
         try {
-            // The search opens each jar for classes, and the read caches it for resources.
+            // The search opens each jar for classes, and connecting caches it for resources. A read
+            // would also verify the signatures of signed jars, which takes a tenth of a start.
             for (final URL manifest :
                     Collections.list(ClassLoader.getSystemResources(JarFile.MANIFEST_NAME))) {
-                manifest.openStream().close();
+                manifest.openConnection().connect();
             }
         } catch (final IOException unreadable) {
             // The first use of the jar reports the problem.
