@@ -37,6 +37,10 @@ record CallCost(long runNs, long cpuNs) {
         return new CallCost(client.shortestRunNs, client.shortestRunNs / 3);
     }
 
+    CallCost atMost(final long longestNs) {
+        return new CallCost(Math.min(runNs, longestNs), Math.min(cpuNs, longestNs));
+    }
+
     boolean isKnown() {
         return runNs > 0;
     }
@@ -51,7 +55,7 @@ record CallCost(long runNs, long cpuNs) {
                 Math.max(Math.min(cpuNs, runNs), runNs - STARVED_TRANSITS * transitNs);
         final long atLeast =
                 hasIdleCpu
-                        ? Math.min(client.shortestRunNs, runNs + UNMEASURED_WAIT_NS)
+                        ? Math.min(client.confirmedRunNs, runNs + UNMEASURED_WAIT_NS)
                         : Math.min(client.recentShortestRunNs, runNs);
         return new CallCost(Math.max(1, Math.max(withoutDelays, atLeast)), cpuNs);
     }

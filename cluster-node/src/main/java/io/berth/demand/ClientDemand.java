@@ -33,6 +33,11 @@ final class ClientDemand {
     /** When the client first reported a result. */
     long firstResultNs;
 
+    /**
+     * The shortest run of the last two reports, or 0. The first call after a pause is always slow.
+     */
+    long confirmedRunNs;
+
     /** The extremes of recent reports. A single report may cover only one or two runs. */
     long recentShortestRunNs;
 
@@ -59,7 +64,9 @@ final class ClientDemand {
             firstResultNs = nowNs;
         }
         meanRunNs = report.meanRunUs() * NS_PER_US;
+        final long previousShortestRunNs = shortestRunNs;
         shortestRunNs = report.shortestRunUs() * NS_PER_US;
+        confirmedRunNs = Math.min(shortestRunNs, previousShortestRunNs);
         transitNs = report.transitUs() * NS_PER_US;
         queues = report.queues() == BooleanType.TRUE;
         stalledNs = running == 0 ? 0 : report.stalledUs() * NS_PER_US;

@@ -69,9 +69,21 @@ public final class DemandBoard implements DemandView {
         boolean hadBacklog;
         boolean isUnserved;
 
+        /** Whether the function was unmeasured at its first report. */
+        boolean isNew;
+
         Entry(final long functionId, final int tenant) {
             this.functionId = functionId;
             this.tenant = tenant;
+        }
+
+        /** The workers' first measurement is of those calls too, and so says no more. */
+        boolean hasOnlyFirstCalls(final ClientDemand client) {
+            return isNew && SlotRule.awaitsSecondCalls(client);
+        }
+
+        boolean queues() {
+            return sum(client -> client.queues ? 0 : 1) == 0;
         }
 
         /** One client's evidence is enough, since the first calls of a new client are slow. */
@@ -163,7 +175,10 @@ public final class DemandBoard implements DemandView {
                                 ? 0
                                 : functions.get(function, FunctionTable.AVERAGE_START_NS));
         final double wanted = entry.sum(one -> one.wanted);
-        final double cores = fairCores(function, entry, cpu);
+        final double cores =
+                Math.min(
+                        fairCores(function, entry, cpu),
+                        reachableCores(function, entry, client, cost));
         final double cap =
                 isSynthetic && cost.cpuNs() == 0
                         ? wanted
@@ -173,9 +188,14 @@ public final class DemandBoard implements DemandView {
                                         cost,
                                         cores,
                                         functions.get(function, FunctionTable.TIMEOUT_NS),
-                                        entry.sum(one -> one.queues ? 0 : 1) == 0));
+                                        entry.queues()));
+        final boolean hasStarts = functions.get(function, FunctionTable.KEPT_STARTING) > 0;
+        final boolean growsAtOnce =
+                cpu.hasIdle()
+                        && !entry.hasOnlyFirstCalls(client)
+                        && SlotRule.mostlyWaits(client, cost, hasStarts);
         final double step =
-                isSynthetic || cpu.hasIdle() && SlotRule.mostlyWaits(client, cost)
+                isSynthetic || growsAtOnce
                         ? wanted
                         : nextStep(function, entry, client, cost, cores);
         final double total = Math.min(cap, step);
@@ -211,11 +231,30 @@ public final class DemandBoard implements DemandView {
         return Math.max(total - (long) ofOthers, total / entry.clients.size());
     }
 
+    /**
+     * Brief calls stay with their client's own worker, so the other workers of a host add no CPU.
+     */
+    private double reachableCores(
+            final int function, final Entry entry, final ClientDemand client, final CallCost cost) {
+        final boolean mayBeBrief =
+                core.loads.isBrief(function)
+                        || entry.gainsLittle(cost)
+                        || entry.hasOnlyFirstCalls(client);
+        final int row = rowOf(client);
+        return row != NONE && core.places.hasOwnWorker(row) && mayBeBrief
+                ? cpuOf(function).ofHosts()
+                : Double.MAX_VALUE;
+    }
+
     private int bookings(final int function, final ClientDemand client) {
+        final int row = rowOf(client);
+        return row == NONE ? 0 : state.openBookings.share(row, function);
+    }
+
+    /** Returns the client's row in the state, or -1. */
+    private int rowOf(final ClientDemand client) {
         final long peer = state.peers.get(client.sessionId);
-        return peer == NONE || (peer & 1) == PlacementState.WORKER
-                ? 0
-                : state.openBookings.share((int) (peer >> 1), function);
+        return peer == NONE || (peer & 1) == PlacementState.WORKER ? NONE : (int) (peer >> 1);
     }
 
     private double nextStep(
@@ -240,7 +279,7 @@ public final class DemandBoard implements DemandView {
                 Math.max(
                         functions.get(function, FunctionTable.IN_FLIGHT),
                         Math.max(1, kept) * perSandbox);
-        if (!entry.cost.isKnown() && SlotRule.awaitsSecondCalls(client)) {
+        if (entry.hasOnlyFirstCalls(client)) {
             return Math.max(paid, cores);
         }
         if (gainsLittle
@@ -250,9 +289,12 @@ public final class DemandBoard implements DemandView {
                         entry.sum(ClientDemand::backlogNs))) {
             return paid;
         }
-        if (gainsLittle || yields) {
+        // The function's own starts slow its brief calls, which is no reason for further starts.
+        if (gainsLittle || yields || starting > 0 && SlotRule.hasBriefCalls(client)) {
             return Math.max(
-                    paid, SlotRule.slowStep(ready, cores, state.nowNs() - entry.backlogSinceNs));
+                    paid,
+                    SlotRule.slowStep(
+                            ready, cores, state.nowNs() - entry.backlogSinceNs, entry.queues()));
         }
         // A first call loads code, so a guess from it overstates the need.
         final boolean isStarved =
@@ -280,7 +322,10 @@ public final class DemandBoard implements DemandView {
             entry.cost = measured;
         }
         if (entry.cost.isKnown()) {
-            return entry.cost.correctedBy(client, cpuOf(function).hasIdle());
+            final CallCost cost = entry.cost.correctedBy(client, cpuOf(function).hasIdle());
+            return entry.isNew && SlotRule.hasJustBegun(client)
+                    ? cost.atMost(client.meanRunNs)
+                    : cost;
         }
         return isSynthetic ? new CallCost(client.meanRunNs, 0) : CallCost.guessed(client);
     }
@@ -380,6 +425,7 @@ public final class DemandBoard implements DemandView {
                             state.functionId(function),
                             functions.get(function, FunctionTable.TENANT));
             entry.cost = inheritedCost(function);
+            entry.isNew = !entry.cost.isKnown();
             entries.put(entry.functionId, entry);
             functionsByTenant.incrementAndGet(entry.tenant);
             backlogs++;

@@ -4,6 +4,8 @@ import io.berth.placement.PlacementCore;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.WorkerTable;
 import io.berth.wire.CpuLoad;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The CPU of the workers that may run a function, in cores.
@@ -11,13 +13,15 @@ import io.berth.wire.CpuLoad;
  * @param cores 0 if no such worker reports its load.
  * @param demand what the calls and starts of all functions need there.
  * @param idle what they have measured as unused.
+ * @param ofHosts all their cores, where only the largest worker at each IP address counts.
  */
-record EligibleCpu(double cores, double demand, double idle) {
+record EligibleCpu(double cores, double demand, double idle, double ofHosts) {
     static EligibleCpu of(final PlacementCore core, final long labels) {
         final PlacementState state = core.state;
         double cores = 0;
         double demand = 0;
         long idle = 0;
+        final Map<String, Long> byHost = new HashMap<>();
         for (int i = 0; i < state.candidates.size(); i++) {
             final int worker = state.candidates.get(i);
             if (state.isInUse(worker)
@@ -29,12 +33,24 @@ record EligibleCpu(double cores, double demand, double idle) {
                                         state.workers.get(worker, WorkerTable.AVAILABLE_CPU),
                                         state.workers.get(worker, WorkerTable.CORES) / 2)
                                 : state.cpu.meanAvailable();
+
+                final String endpoint = state.workers.get(worker, WorkerTable.ENDPOINT);
+                byHost.merge(
+                        endpoint.substring(0, endpoint.lastIndexOf(':') + 1),
+                        core.loads.reports(worker)
+                                ? state.workers.get(worker, WorkerTable.CORES)
+                                : (long) state.cpu.meanAvailable(),
+                        Math::max);
                 demand += core.loads.demand(worker);
                 idle += state.workers.get(worker, WorkerTable.IDLE_CPU);
             }
         }
+        final double ofHosts = byHost.values().stream().mapToLong(Long::longValue).sum();
         return new EligibleCpu(
-                cores / CpuLoad.ONE, demand / CpuLoad.ONE, (double) idle / CpuLoad.ONE);
+                cores / CpuLoad.ONE,
+                demand / CpuLoad.ONE,
+                (double) idle / CpuLoad.ONE,
+                ofHosts / CpuLoad.ONE);
     }
 
     double load() {

@@ -35,6 +35,15 @@ final class SlotRule {
     /** The second call of a brief function ends within this time after its first. */
     private static final long SECOND_CALL_NS = 8_000_000L;
 
+    /** On a busy host, the first calls of a brief function take up to this long. */
+    private static final long SLOW_FIRST_CALL_NS = 50_000_000L;
+
+    /** After this time, such calls have become as fast as they will be. */
+    private static final long WARMING_NS = 500_000_000L;
+
+    /** After this time, first calls no longer dominate the workers' measurement. */
+    private static final long BEGINNING_NS = 2_000_000_000L;
+
     private static final double FEW_SLOTS = 4;
     private static final double SLOW_GROWTH = 0.25;
 
@@ -92,24 +101,37 @@ final class SlotRule {
         if (client.meanRunNs == 0) {
             return cost.isKnown() && cost.runNs() < BRIEF_CALL_NS;
         }
-        return client.recentShortestRunNs <= BRIEF_CALL_NS + 2 * client.transitNs
+        return hasBriefCalls(client)
                 && cost.runNs() <= BLOCKED_AFTER_RUNS * (BRIEF_CALL_NS + client.transitNs);
+    }
+
+    static boolean hasBriefCalls(final ClientDemand client) {
+        return client.meanRunNs > 0
+                && client.recentShortestRunNs <= BRIEF_CALL_NS + 2 * client.transitNs;
     }
 
     /**
      * Whether both the workers and the client have seen calls wait for far longer than they
-     * compute.
+     * compute. Beside the function's own starts, the latest calls may only have waited for CPU.
      */
-    static boolean mostlyWaits(final ClientDemand client, final CallCost cost) {
-        final long seenNs =
-                client.meanRunNs == 0 ? client.stalledNs - FIRST_CALL_NS : client.shortestRunNs;
+    static boolean mostlyWaits(
+            final ClientDemand client, final CallCost cost, final boolean hasStarts) {
+        final long shortestNs = hasStarts ? client.recentShortestRunNs : client.shortestRunNs;
+        final long seenNs = client.meanRunNs == 0 ? client.stalledNs - FIRST_CALL_NS : shortestNs;
         return Math.min(seenNs, cost.runNs())
                 > BLOCKED_AFTER_RUNS * (cost.cpuNs() + client.transitNs + BRIEF_CALL_NS);
     }
 
     /** Whether only first calls have ended, which load code, and better figures are imminent. */
     static boolean awaitsSecondCalls(final ClientDemand client) {
-        return client.meanRunNs > 0 && client.reportedNs - client.firstResultNs < SECOND_CALL_NS;
+        final long awaitedNs =
+                client.recentShortestRunNs < SLOW_FIRST_CALL_NS ? WARMING_NS : SECOND_CALL_NS;
+        return client.meanRunNs > 0 && client.reportedNs - client.firstResultNs < awaitedNs;
+    }
+
+    /** Whether the workers' measurement may still consist mostly of first calls. */
+    static boolean hasJustBegun(final ClientDemand client) {
+        return client.meanRunNs > 0 && client.reportedNs - client.firstResultNs < BEGINNING_NS;
     }
 
     /** Returns the slots that a function may have before its next starts have finished. */
@@ -132,9 +154,11 @@ final class SlotRule {
     }
 
     /** Like {@link #fastStep}, given how long the backlog has lasted since the last start. */
-    static double slowStep(final int readySlots, final double cores, final long backlogNs) {
+    static double slowStep(
+            final int readySlots, final double cores, final long backlogNs, final boolean queues) {
         final double growth = backlogNs < LASTING_NS ? 0 : Math.max(1, SLOW_GROWTH * readySlots);
-        return Math.max(readySlots + growth, Math.max(cores, Math.min(FEW_SLOTS, 2 * cores)));
+        final double atOnce = queues ? cores : Math.max(cores, Math.min(FEW_SLOTS, 2 * cores));
+        return Math.max(readySlots + growth, atOnce);
     }
 
     /** Whether all of a client's calls have run for longer than the workers' load explains. */

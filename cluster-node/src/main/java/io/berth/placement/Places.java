@@ -56,6 +56,11 @@ public final class Places {
         return own != NONE && core.loads.isBrief(function) && isSameHost(own, other);
     }
 
+    /** Returns whether the client has an own worker that is registered. */
+    public boolean hasOwnWorker(final int client) {
+        return workerIn(of(client, Limits.ANY_ZONE)) != NONE;
+    }
+
     private boolean isSameHost(final int worker, final int other) {
         final String endpoint = state.workers.get(worker, WorkerTable.ENDPOINT);
         return endpoint.regionMatches(

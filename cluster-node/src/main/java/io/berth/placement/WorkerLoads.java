@@ -108,7 +108,7 @@ public final class WorkerLoads {
     }
 
     /** Whether a call is unmeasured, or computes too little to gain much from another worker. */
-    boolean isBrief(final int function) {
+    public boolean isBrief(final int function) {
         return (functions.get(function, FunctionTable.SOLO_RUN_NS) + CpuLoad.HANDOVER_NS)
                         / ONE
                         * share(function)

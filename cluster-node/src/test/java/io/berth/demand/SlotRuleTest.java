@@ -49,8 +49,45 @@ class SlotRuleTest {
     void shouldBelieveALongerRunBesideIdleCpu() {
         report(0, 2, 12);
         report(100, 26, 1);
+        report(125, 26, 1);
 
         assertEquals(26 * MS, INFLATED.correctedBy(client, true).runNs());
+    }
+
+    @Test
+    void shouldNeedTwoReportsToBelieveThatABriefFunctionWaits() {
+        final CallCost brief = new CallCost(MS / 5, MS / 5);
+
+        report(0, 2, 0);
+        assertEquals(brief, brief.correctedBy(client, true));
+        report(25, 2, 0);
+        assertTrue(brief.correctedBy(client, true).runNs() > MS);
+    }
+
+    @Test
+    void shouldNotMistakeCallsThatCompeteWithStartsForWaitingOnes() {
+        report(0, 5, 1);
+        report(100, 60, 1);
+
+        assertTrue(SlotRule.mostlyWaits(client, INFLATED, false));
+        assertFalse(SlotRule.mostlyWaits(client, INFLATED, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 499, true", "20, 500, false", "60, 7, true", "60, 8, false"})
+    void shouldGiveOnlyShortFirstCallsTimeToSpeedUp(
+            final long runMs, final long laterMs, final boolean awaits) {
+        report(0, runMs, 1);
+        report(laterMs, runMs, 1);
+
+        assertEquals(awaits, SlotRule.awaitsSecondCalls(client));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 2", "false, 0, 4", "true, 1000, 3"})
+    void shouldGrowBeyondTheCoresOnlyForALastingBacklogIfCallsQueue(
+            final boolean queues, final long backlogMs, final double slots) {
+        assertEquals(slots, SlotRule.slowStep(2, 2, backlogMs * MS, queues));
     }
 
     @Test

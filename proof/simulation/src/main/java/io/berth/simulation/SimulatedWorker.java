@@ -27,6 +27,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SimulatedWorker extends SimulatedProcess implements WorkerOutput, RunningWorker {
     private static final String NETWORK = "10.0.";
     private static final int HOSTS = 250;
+    private static final int PORT = 9_000;
+
+    /** Whether the worker has the IP address of the first one, from its next start on. */
+    boolean isOnFirstHost;
 
     /** Whether a poll follows the end of a run at once, as in a real worker. */
     boolean pollsAfterRuns;
@@ -72,11 +76,14 @@ public final class SimulatedWorker extends SimulatedProcess implements WorkerOut
         final int dot = endpoint.indexOf('.', NETWORK.length());
         return Integer.parseInt(endpoint.substring(NETWORK.length(), dot)) * HOSTS
                 + Integer.parseInt(endpoint.substring(dot + 1, endpoint.indexOf(':')))
-                - 1;
+                - 1
+                + Integer.parseInt(endpoint.substring(endpoint.indexOf(':') + 1))
+                - PORT;
     }
 
     private String endpoint() {
-        return NETWORK + number / HOSTS + '.' + (number % HOSTS + 1) + ":9000";
+        final int host = isOnFirstHost ? 0 : number;
+        return NETWORK + host / HOSTS + '.' + (host % HOSTS + 1) + ':' + (PORT + number - host);
     }
 
     String registeredName() {

@@ -52,10 +52,19 @@ final class DemandScenarios {
                             Map.entry("a drain with a handover", DemandScenarios::drain),
                             Map.entry(
                                     "bursts that alternate between two clients",
-                                    one -> one.alternatingBursts(true)),
+                                    one -> one.alternatingBursts(false, false)),
+                            Map.entry(
+                                    "bursts that alternate on a worker of release 0.4",
+                                    one -> one.alternatingBursts(false, true)),
+                            Map.entry(
+                                    "brief calls on a host with three workers",
+                                    DemandScenarios::workersOfOneHost),
+                            Map.entry(
+                                    "first calls that take longer than a report",
+                                    DemandScenarios::slowSecondCalls),
                             Map.entry(
                                     "bursts that alternate between two clients of release 0.4",
-                                    one -> one.alternatingBursts(false)),
+                                    one -> one.alternatingBursts(true, false)),
                             Map.entry(
                                     "a handover with a long timeout", DemandScenarios::longTimeout),
                             Map.entry(
@@ -137,10 +146,39 @@ final class DemandScenarios {
         expect(scene.sandboxes() <= 4, "a backlog starts " + scene.sandboxes() + " sandboxes");
     }
 
-    private void alternatingBursts(final boolean queues) {
+    private void slowSecondCalls() {
+        begin(2_000);
+        scene.waits(FUNCTION, 30 * MS);
+        scene.keepBusy(0, FUNCTION, 40, 0);
+        scene.busyWorker();
+        scene.pass(300 * MS);
+        scene.computes(FUNCTION, MS / 5);
+        scene.pass(600 * MS);
+        scene.expectAllRan();
+        expect(scene.sandboxes() <= 2, "a backlog starts " + scene.sandboxes() + " sandboxes");
+    }
+
+    private void workersOfOneHost() {
+        begin(2_000, 2_000, 2_000);
+        for (int i = 1; i < 3; i++) {
+            scene.worker(i).isOnFirstHost = true;
+            scene.restart(scene.worker(i), scene.worker(i).schemaVersion());
+        }
+        scene.pass(20 * SECOND);
+        scene.world.clients.get(0).ownWorker = scene.worker(0);
+        scene.computes(FUNCTION, MS / 2);
+        scene.keepBusy(0, FUNCTION, 40, SECOND);
+        scene.expectAllRan();
+        expect(scene.sandboxes() <= 2, "a backlog starts " + scene.sandboxes() + " sandboxes");
+    }
+
+    private void alternatingBursts(final boolean hasOldClients, final boolean hasOldWorker) {
         begin(4_000);
-        if (!queues) {
+        if (hasOldClients) {
             scene.world.clients.forEach(client -> scene.rollBack(client, 4));
+        }
+        if (hasOldWorker) {
+            scene.restart(scene.worker(0), 4);
         }
         scene.computes(FUNCTION, 4 * MS / 5);
         scene.keepBusy(0, FUNCTION, 2, 0);

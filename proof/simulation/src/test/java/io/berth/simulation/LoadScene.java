@@ -137,6 +137,18 @@ final class LoadScene {
         pass(SECOND);
     }
 
+    /** Restarts a worker with the same CPUs, as a program of this schema version. */
+    void restart(final SimulatedWorker worker, final int schemaVersion) {
+        final int cores = worker.cpu().cores;
+        worker.crash();
+        worker.startAgain();
+        worker.schemaVersion = schemaVersion;
+        worker.installCpus(world.random("cpus"), true);
+        worker.cpu().cores = cores;
+        worker.cpu().speed = 1_000;
+        pass(SECOND);
+    }
+
     void pass(final long durationNs) {
         scenario.pass(durationNs);
     }

@@ -43,6 +43,22 @@ final class DemandMutants {
                             "a backlog starts",
                             judged("slow first calls of a brief function")),
                     ofHeart(
+                            "gives first calls only a few milliseconds to speed up",
+                            "62",
+                            "../demand/SlotRule",
+                            "client.recentShortestRunNs < SLOW_FIRST_CALL_NS",
+                            "false",
+                            "a backlog starts",
+                            judged("first calls that take longer than a report")),
+                    ofHeart(
+                            "counts the cores of a host once for each worker",
+                            "62",
+                            "../demand/DemandBoard",
+                            "core.places.hasOwnWorker(row)",
+                            "false",
+                            "a backlog starts",
+                            judged("brief calls on a host with three workers")),
+                    ofHeart(
                             "prepares nothing for an alias's rollback",
                             "64",
                             "HandoverRules",
