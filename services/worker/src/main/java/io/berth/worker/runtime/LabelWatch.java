@@ -1,8 +1,10 @@
 package io.berth.worker.runtime;
 
+import io.berth.code.FunctionRuntime;
 import io.berth.concurrent.BackgroundThread;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,7 @@ public final class LabelWatch implements AutoCloseable {
     private final String own;
     private final Consumer<List<String>> listener;
     private List<String> known;
+    private Map<FunctionRuntime, Offer> checked;
 
     /**
      * @param own the operator's labels.
@@ -38,7 +41,14 @@ public final class LabelWatch implements AutoCloseable {
 
     private void check() {
         try {
+            // Most checks find nothing new, and choosing the labels would cost them ten times as
+            // much.
+            final Map<FunctionRuntime, Offer> offers = settings.offers();
+            if (offers.equals(checked)) {
+                return;
+            }
             final List<String> lists = settings.labelsToTry(own, warning -> {});
+            checked = offers;
             if (!lists.equals(known)) {
                 known = lists;
                 listener.accept(lists);
