@@ -63,7 +63,7 @@
                     <argument>-Dio.berth.short.lived=true</argument>
                     <argument>-classpath</argument>
                     <classpath/>
-                    <argument>io.berth.system.ClassArchive</argument>
+                    <argument>io.berth.system.ClassArchiveMaker</argument>
                     <argument>${berth.class.archive}</argument>
                   </arguments>
                 </configuration>

@@ -10,6 +10,24 @@ is_archive_fresh() {
   [[ -e "$1" && -z "$(find "$2/release" "$3"/*.jar -cnewer "$1" 2>/dev/null)" ]]
 }
 
+# Prints the user's own directory for the archives of the libraries in $1.
+archive_cache() {
+  printf '%s' "${XDG_CACHE_HOME:-${HOME:-/nowhere}/.cache}/berth/${1//[^[:alnum:]]/-}"
+}
+
+# Prints where local clusters keep their archive for the Java in $1 and the libraries in $2, after
+# deleting one that is out of date. The clusters make it themselves.
+cluster_archive() {
+  local java_home=$1 lib=$2 dir=$2 archive
+  [[ -w "$dir" ]] || dir=$(archive_cache "$lib")
+  [[ -d "$dir" ]] || mkdir -p "$dir" 2>/dev/null || return 0
+  archive=$dir/cluster${java_home//[^[:alnum:]]/-}.jsa
+  if [[ -e "$archive" ]] && ! is_archive_fresh "$archive" "$java_home" "$lib"; then
+    rm -f "$archive"
+  fi
+  printf '%s' "$archive"
+}
+
 # Prints the archive's path for the Java in $1 and the libraries in $2, creating it if needed next
 # to the libraries or else in the user's cache. Prints nothing if neither is writable. $3 is the
 # class path; further arguments are JVM options.
@@ -17,7 +35,7 @@ class_archive() {
   local java_home=$1 lib=$2 name dir archive
   shift 2
   name=berth${java_home//[^[:alnum:]]/-}.jsa
-  for dir in "$lib" "${XDG_CACHE_HOME:-${HOME:-/nowhere}/.cache}/berth/${lib//[^[:alnum:]]/-}"; do
+  for dir in "$lib" "$(archive_cache "$lib")"; do
     archive=$dir/$name
     if is_archive_fresh "$archive" "$java_home" "$lib"; then
       printf '%s' "$archive"

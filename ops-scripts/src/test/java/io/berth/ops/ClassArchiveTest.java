@@ -8,7 +8,9 @@ import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,22 @@ class ClassArchiveTest {
         invoke.variable("LANG", "C.UTF-8").variable(variable, value);
 
         assertEquals("UTF-8\n", invoke.ok());
+    }
+
+    @Test
+    void shouldDeleteTheArchiveOfLocalClustersOnceALibraryIsNewer() throws Exception {
+        final String script = "source src/main/dist/bin/class-archive.bash; cluster_archive \"$@\"";
+        final Path archive = Path.of(bash(script, "test", javaHome, lib).ok());
+        assertEquals(lib, archive.getParent());
+        Files.writeString(archive, "x");
+
+        Files.setLastModifiedTime(archive, FileTime.from(Instant.now().plusSeconds(60)));
+        bash(script, "test", javaHome, lib).ok();
+        assertTrue(Files.exists(archive));
+
+        Files.setLastModifiedTime(archive, FileTime.from(Instant.now().minusSeconds(60)));
+        bash(script, "test", javaHome, lib).ok();
+        assertTrue(Files.notExists(archive));
     }
 
     private Program berth(final String command) {

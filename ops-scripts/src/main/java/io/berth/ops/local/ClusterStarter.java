@@ -20,6 +20,7 @@ public final class ClusterStarter {
     private final LocalCluster cluster;
     private final Consumer<String> progress;
     private Duration warmUp = Duration.ZERO;
+    private boolean hasStartedStore;
 
     public ClusterStarter(final LocalCluster cluster, final Consumer<String> progress) {
         this.cluster = cluster;
@@ -45,8 +46,18 @@ public final class ClusterStarter {
         return leader;
     }
 
-    /** Like {@link #start(Consumer)}, but leaves {@link #startEventStore} to the caller. */
+    /**
+     * Like {@link #start(Consumer)}, but leaves {@link #startEventStore} to the caller. A warm-up
+     * leaves a core idle, so the store then starts beside it.
+     */
     public int startWithoutEventStore(final Consumer<AdminSession> beforeWorkers) {
+        if (cluster.processes().noneMatch(LocalProcess::isRunning)) {
+            ClassArchive.named()
+                    .ifPresent(
+                            archive ->
+                                    archive.makeIfListed(
+                                            JavaCommand.jarsOfDistribution(), progress));
+        }
         progress.accept(missing(cluster.nodes(), "nodes") + " in " + cluster.directory());
         cluster.startNodes();
         final int leader = cluster.awaitLeader(LEADER_LIMIT);
@@ -66,14 +77,15 @@ public final class ClusterStarter {
             // These workers get only the calls that worker-0 leaves, and would take its CPU.
             cluster.workers().stream().skip(1).forEach(LocalProcess::warmUpBriefly);
         }
-        startWorkers(warmUp);
+        startWorkers(warmUp, warmUp.isZero() ? () -> {} : this::startEventStore);
         cluster.frontEnds().awaitReady();
         return leader;
     }
 
     /** Starts the event store's stopped members, without waiting. */
     public void startEventStore() {
-        if (!cluster.eventMembers().isEmpty()) {
+        if (!cluster.eventMembers().isEmpty() && !hasStartedStore) {
+            hasStartedStore = true;
             progress.accept(missing(cluster.eventMembers(), "event store members"));
             cluster.events().start();
         }
@@ -85,6 +97,10 @@ public final class ClusterStarter {
      * @param held how long the cluster admits no workers; added to the timeout.
      */
     public void startWorkers(final Duration held) {
+        startWorkers(held, () -> {});
+    }
+
+    private void startWorkers(final Duration held, final Runnable meanwhile) {
         startFrontEnds();
         if (!cluster.workers().isEmpty()) {
             progress.accept(missing(cluster.workers(), "workers"));
@@ -95,6 +111,7 @@ public final class ClusterStarter {
                     cluster.frontEnds().tellWorkers();
                 }
                 cluster.startWorkers();
+                meanwhile.run();
                 awaitWorkers(cell, held.plus(WORKER_LIMIT));
             }
             progress.accept("all workers are registered");

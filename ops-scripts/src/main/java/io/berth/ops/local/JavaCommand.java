@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Builds the command line for a child JVM with this JVM's Java and class path. */
 final class JavaCommand {
@@ -24,16 +26,10 @@ final class JavaCommand {
                     "-XX:MaxTenuringThreshold=1",
                     "-Xshare:auto",
                     "-XX:-UsePerfData",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "--enable-native-access=ALL-UNNAMED",
-                    // Optional: allows garbage-free datagram reads and polling of driver sockets.
-                    "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
+                    "-XX:+ExitOnOutOfMemoryError");
 
     /** The heap of a process that has both a worker and a front end. */
     static final List<String> OF_RELAY = List.of("-Xms64m", "-Xmx1536m", "-Xmn32m");
-
-    /** Names a class-data archive of the jars on the class path. The long tests set it. */
-    private static final String CLASS_ARCHIVE = "io.berth.class.archive";
 
     private JavaCommand() {}
 
@@ -44,14 +40,34 @@ final class JavaCommand {
             final String mainClass,
             final String argument) {
         final List<String> command = new ArrayList<>(inSessionOfItsOwn());
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(withModuleOptions());
         command.addAll(COMMON);
-        command.addAll(JdkAccess.optionsFor(Runtime.version()));
         command.addAll(jvmOptions);
-        command.addAll(classOptions(classPath(home), System.getProperty(CLASS_ARCHIVE, "")));
+        command.addAll(classOptions(classPath(home), ClassArchive.named()));
         command.add(mainClass);
         command.add(argument);
         return command;
+    }
+
+    /** Returns Java with the options in which a JVM must agree with its class-data archive. */
+    static List<String> withModuleOptions() {
+        final List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("--enable-native-access=ALL-UNNAMED");
+        // Optional: allows garbage-free datagram reads and polling of driver sockets.
+        command.add("--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
+        command.addAll(JdkAccess.optionsFor(Runtime.version()));
+        return command;
+    }
+
+    /** Returns the distribution's own jars. Optional ones follow them, in other directories. */
+    static List<String> jarsOfDistribution() {
+        final List<String> entries =
+                List.of(System.getProperty("java.class.path").split(File.pathSeparator));
+        final String lib = new File(entries.get(0)).getParent();
+        return entries.stream()
+                .takeWhile(entry -> Objects.equals(lib, new File(entry).getParent()))
+                .toList();
     }
 
     /**
@@ -89,15 +105,14 @@ final class JavaCommand {
     }
 
     /** Puts jars first: a JVM uses a class-data archive only if its jars start the class path. */
-    static List<String> classOptions(final String classPath, final String archive) {
-        if (!new File(archive).isFile()) {
+    static List<String> classOptions(final String classPath, final Optional<ClassArchive> archive) {
+        if (archive.isEmpty()) {
             return List.of("-cp", classPath);
         }
         final List<String> entries = new ArrayList<>(List.of(classPath.split(File.pathSeparator)));
         entries.sort(Comparator.comparing(entry -> !entry.endsWith(".jar")));
-        return List.of(
-                "-XX:SharedArchiveFile=" + archive,
-                "-cp",
-                String.join(File.pathSeparator, entries));
+        final List<String> options = new ArrayList<>(archive.get().options());
+        options.addAll(List.of("-cp", String.join(File.pathSeparator, entries)));
+        return options;
     }
 }

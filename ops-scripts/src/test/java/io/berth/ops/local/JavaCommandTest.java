@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,18 +17,18 @@ class JavaCommandTest {
 
     @Test
     void shouldPutJarsFirstForAnArchive() throws IOException {
-        final String archive = Files.createFile(directory.resolve("classes.jsa")).toString();
-        assertEquals(
-                List.of("-XX:SharedArchiveFile=" + archive, "-cp", "b.jar:a.jar:tests:classes"),
-                JavaCommand.classOptions(CLASS_PATH, archive));
+        final Path file = Files.writeString(directory.resolve("classes.jsa"), "classes");
+
+        final List<String> options =
+                JavaCommand.classOptions(CLASS_PATH, Optional.of(new ClassArchive(file)));
+
+        assertEquals("-XX:SharedArchiveFile=" + file, options.get(0));
+        assertEquals("b.jar:a.jar:tests:classes", options.get(options.indexOf("-cp") + 1));
     }
 
     @Test
     void shouldKeepTheClassPathWithoutAnArchive() {
-        final List<String> unchanged = List.of("-cp", CLASS_PATH);
-        assertEquals(unchanged, JavaCommand.classOptions(CLASS_PATH, ""));
         assertEquals(
-                unchanged,
-                JavaCommand.classOptions(CLASS_PATH, directory.resolve("absent").toString()));
+                List.of("-cp", CLASS_PATH), JavaCommand.classOptions(CLASS_PATH, Optional.empty()));
     }
 }

@@ -159,10 +159,10 @@ final class LoopbackHosts implements AutoCloseable {
 
     private static String classArchive() {
         final String file = System.getProperty("io.berth.class.archive", "");
-        return new File(file).isFile() ? "-XX:SharedArchiveFile=" + file : "-Xshare:auto";
+        return new File(file).length() > 0 ? "-XX:SharedArchiveFile=" + file : "-Xshare:auto";
     }
 
-    /** Jars come first, as {@link ClassArchive} needs. */
+    /** Jars come first, as the class-data archive needs. */
     private String classPath() {
         final String own =
                 System.getProperty(
