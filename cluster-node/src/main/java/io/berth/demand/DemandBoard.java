@@ -177,7 +177,7 @@ public final class DemandBoard implements DemandView {
         final double wanted = entry.sum(one -> one.wanted);
         final double cores =
                 Math.min(
-                        fairCores(function, entry, cpu),
+                        cpu.callsFor(fairCores(function, entry, cpu)),
                         reachableCores(function, entry, client, cost));
         final double cap =
                 isSynthetic && cost.cpuNs() == 0

@@ -60,6 +60,9 @@ final class DemandScenarios {
                                     "brief calls on a host with three workers",
                                     DemandScenarios::workersOfOneHost),
                             Map.entry(
+                                    "three workers with half a core each",
+                                    DemandScenarios::smallWorkers),
+                            Map.entry(
                                     "first calls that take longer than a report",
                                     DemandScenarios::slowSecondCalls),
                             Map.entry(
@@ -170,6 +173,18 @@ final class DemandScenarios {
         scene.keepBusy(0, FUNCTION, 40, SECOND);
         scene.expectAllRan();
         expect(scene.sandboxes() <= 2, "a backlog starts " + scene.sandboxes() + " sandboxes");
+    }
+
+    private void smallWorkers() {
+        begin(500, 500, 500);
+        scene.world.clients.get(0).ownWorker = scene.worker(0);
+        scene.computes(FUNCTION, 10 * MS);
+        scene.keepBusy(0, FUNCTION, 1, 3 * SECOND);
+        scene.keepBusy(0, FUNCTION, 15, 5 * SECOND);
+        for (final SimulatedWorker worker : scene.world.workers) {
+            expect(scene.runsOf(worker, 500 * MS) > 0, "a small worker stays idle under a backlog");
+        }
+        scene.expectAllRan();
     }
 
     private void alternatingBursts(final boolean hasOldClients, final boolean hasOldWorker) {

@@ -59,6 +59,14 @@ final class DemandMutants {
                             "a backlog starts",
                             judged("brief calls on a host with three workers")),
                     ofHeart(
+                            "adds up the fractions of small workers",
+                            "62",
+                            "../demand/EligibleCpu",
+                            "share * roundedUp / cores",
+                            "share",
+                            "stays idle",
+                            judged("three workers with half a core each")),
+                    ofHeart(
                             "prepares nothing for an alias's rollback",
                             "64",
                             "HandoverRules",
