@@ -7,24 +7,16 @@ import java.util.concurrent.TimeUnit;
 /**
  * Drops redundant heartbeats. Aeron sends ten a second per idle stream, and each wakes a process.
  * The first two after data are kept, because they reveal losses. Later ones only prove liveness, so
- * every second one is dropped, and four of five once the stream is quiet. Streams that alternate on
- * one endpoint are not filtered.
+ * every second one is dropped. Streams that alternate on one endpoint are not filtered.
  */
 final class HeartbeatFilter {
     /** The minimum interval between identical heartbeats. It is halved for the first two. */
     static final long APART_NS = TimeUnit.MILLISECONDS.toNanos(190);
 
-    /** The interval on a quiet stream. Its receiver waits at least 5 s. */
-    private static final long QUIET_APART_NS = TimeUnit.MILLISECONDS.toNanos(490);
-
-    /** By this time, so many heartbeats have been sent that a loss is known. */
-    private static final long QUIET_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
-
     private static final int LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
 
     private final long[] last = new long[LENGTH / Long.BYTES];
     private long lastNs;
-    private long changedNs;
 
     /** Returns whether the frame is a redundant heartbeat. The time must be monotonic. */
     boolean isNeedless(final ByteBuffer frame, final long nowNs) {
@@ -43,9 +35,7 @@ final class HeartbeatFilter {
             isEqual &= part == last[i];
             last[i] = part;
         }
-        changedNs = isEqual ? changedNs : nowNs;
-        final long apartNs = nowNs - changedNs < QUIET_AFTER_NS ? APART_NS : QUIET_APART_NS;
-        if (isEqual && nowNs - lastNs < apartNs) {
+        if (isEqual && nowNs - lastNs < APART_NS) {
             return true;
         }
         lastNs = isEqual ? nowNs : nowNs - APART_NS / 2;

@@ -22,18 +22,6 @@ class HeartbeatFilterTest {
     }
 
     @Test
-    void shouldSendTwoHeartbeatsASecondOnAQuietStreamUntilItHasDataAgain() {
-        sentOfTen(0);
-        sentOfTen(1_000);
-        sentOfTen(2_000);
-        assertEquals(2, sentOfTen(3_000));
-
-        assertFalse(isNeedless(2 * POSITION, 4_000));
-        assertFalse(isNeedless(2 * POSITION, 4_100));
-        assertFalse(isNeedless(2 * POSITION, 4_300));
-    }
-
-    @Test
     void shouldRepeatTheFirstHeartbeatAfterDataInTime() {
         assertFalse(isNeedless(POSITION, 0));
         assertFalse(isNeedless(POSITION, 100));
