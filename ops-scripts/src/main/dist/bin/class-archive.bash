@@ -20,7 +20,6 @@ archive_cache() {
 cluster_archive() {
   local java_home=$1 lib=$2 dir=$2 archive
   [[ -w "$dir" ]] || dir=$(archive_cache "$lib")
-  [[ -d "$dir" ]] || mkdir -p "$dir" 2>/dev/null || return 0
   archive=$dir/cluster${java_home//[^[:alnum:]]/-}.jsa
   if [[ -e "$archive" ]] && ! is_archive_fresh "$archive" "$java_home" "$lib"; then
     rm -f "$archive"

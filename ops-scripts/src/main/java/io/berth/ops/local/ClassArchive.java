@@ -60,6 +60,7 @@ public final class ClassArchive {
     public void makeIfListed(final List<String> jars, final Consumer<String> progress) {
         final List<Path> lists = lists();
         try {
+            Files.createDirectories(file.getParent());
             final Set<String> classes = merged(lists);
             if (!Files.exists(file) && classes.contains(OF_A_WHOLE_CLUSTER)) {
                 progress.accept(
