@@ -41,7 +41,7 @@ final class OpenLoopCases {
         closedLoop(nginx, turn);
         final double capacity = closedLoop(nginx, turn);
         final double rate = 0.15 * capacity;
-        count("a new cluster", WARM, 0.08 * capacity, NOTHING, 3);
+        count("a new cluster", WARM, 0.08 * capacity, NOTHING, 1.5);
         closedLoop(berth, 10 * turn);
         final Pairs steady =
                 rounds.inTurns(

@@ -6,6 +6,7 @@ import io.berth.client.CellStatus;
 import io.berth.client.DeployOptions;
 import io.berth.client.FunctionSettings;
 import io.berth.code.FunctionRuntime;
+import io.berth.ops.local.ClusterStarter;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.ProcessPlaces;
 import io.berth.proof.front.HttpCaller;
@@ -62,7 +63,8 @@ final class Testbed extends Harness {
                         .frontEnds(layout.frontEnds())
                         .separate(layout.hosting() != Part.Hosting.COMBINED)
                         .places(places)
-                        .workerMemoryMb(WORKER_MEMORY_MB));
+                        .workerMemoryMb(WORKER_MEMORY_MB),
+                ClusterStarter.WARM_UP);
         for (int worker = 0; layout.isPinned() && worker < layout.workers(); worker++) {
             pin(worker);
         }
