@@ -14,6 +14,9 @@ final class ClientDemand {
     /** An extreme loses half of its weight in this time. */
     private static final double HALF_LIFE_NS = 3e9;
 
+    /** The shortest runs of two reports are alike if they differ by less than this share. */
+    private static final double ALIKE = 0.125;
+
     final long sessionId;
     long reportedNs;
     long callsPerSecond;
@@ -38,6 +41,9 @@ final class ClientDemand {
      */
     long confirmedRunNs;
 
+    /** How many successive reports on new calls had a shortest run like that of the one before. */
+    int steadyReports;
+
     /** The extremes of recent reports. A single report may cover only one or two runs. */
     long recentShortestRunNs;
 
@@ -55,6 +61,7 @@ final class ClientDemand {
 
     void read(final long nowNs, final DemandDecoder.FunctionsDecoder report) {
         final double fade = StrictMath.pow(2, (nowNs - reportedNs) / HALF_LIFE_NS);
+        final boolean hasProgressed = report.stalledUs() * NS_PER_US < nowNs - reportedNs;
         reportedNs = nowNs;
         callsPerSecond = Math.min(MAX_CALLS, report.callsPerSecond());
         running = Math.min(MAX_CALLS, report.running());
@@ -67,6 +74,11 @@ final class ClientDemand {
         final long previousShortestRunNs = shortestRunNs;
         shortestRunNs = report.shortestRunUs() * NS_PER_US;
         confirmedRunNs = Math.min(shortestRunNs, previousShortestRunNs);
+        if (hasProgressed) {
+            final boolean isAlike =
+                    Math.abs(shortestRunNs - previousShortestRunNs) < confirmedRunNs * ALIKE;
+            steadyReports = isAlike ? steadyReports + 1 : 0;
+        }
         transitNs = report.transitUs() * NS_PER_US;
         queues = report.queues() == BooleanType.TRUE;
         stalledNs = running == 0 ? 0 : report.stalledUs() * NS_PER_US;

@@ -72,6 +72,9 @@ public final class DemandBoard implements DemandView {
         /** Whether the function was unmeasured at its first report. */
         boolean isNew;
 
+        /** Whether the wait for second calls is over. The starts that follow must not renew it. */
+        boolean isSettled;
+
         Entry(final long functionId, final int tenant) {
             this.functionId = functionId;
             this.tenant = tenant;
@@ -79,7 +82,7 @@ public final class DemandBoard implements DemandView {
 
         /** The workers' first measurement is of those calls too, and so says no more. */
         boolean hasOnlyFirstCalls(final ClientDemand client) {
-            return isNew && SlotRule.awaitsSecondCalls(client);
+            return isNew && !isSettled && SlotRule.awaitsSecondCalls(client);
         }
 
         boolean queues() {
@@ -119,6 +122,7 @@ public final class DemandBoard implements DemandView {
         }
         final Entry entry = entries.get(report.functionId());
         client.read(state.nowNs(), report);
+        entry.isSettled |= client.meanRunNs > 0 && !SlotRule.awaitsSecondCalls(client);
         size(function, entry, client);
         final boolean isSized = isSized(function, entry);
         entry.held = isSized ? (int) entry.sum(ClientDemand::held) : 0;

@@ -38,8 +38,14 @@ final class SlotRule {
     /** On a busy host, the first calls of a brief function take up to this long. */
     private static final long SLOW_FIRST_CALL_NS = 50_000_000L;
 
+    /** A longer time in transit shows such a host, or that Berth's own code is still slow. */
+    private static final long SLOW_TRANSIT_NS = 500_000;
+
     /** After this time, such calls have become as fast as they will be. */
     private static final long WARMING_NS = 500_000_000L;
+
+    /** One such report is not enough, because the first calls of two sandboxes are alike too. */
+    private static final int STEADY_REPORTS = 2;
 
     /** After this time, first calls no longer dominate the workers' measurement. */
     private static final long BEGINNING_NS = 2_000_000_000L;
@@ -124,8 +130,11 @@ final class SlotRule {
 
     /** Whether only first calls have ended, which load code, and better figures are imminent. */
     static boolean awaitsSecondCalls(final ClientDemand client) {
-        final long awaitedNs =
-                client.recentShortestRunNs < SLOW_FIRST_CALL_NS ? WARMING_NS : SECOND_CALL_NS;
+        final boolean maySpeedUp =
+                client.recentShortestRunNs < SLOW_FIRST_CALL_NS
+                        && client.recentLongestTransitNs > SLOW_TRANSIT_NS
+                        && client.steadyReports < STEADY_REPORTS;
+        final long awaitedNs = maySpeedUp ? WARMING_NS : SECOND_CALL_NS;
         return client.meanRunNs > 0 && client.reportedNs - client.firstResultNs < awaitedNs;
     }
 

@@ -83,6 +83,24 @@ class SlotRuleTest {
         assertEquals(awaits, SlotRule.awaitsSecondCalls(client));
     }
 
+    @Test
+    void shouldTrustTheFirstCallsIfTheirTransitWasFast() {
+        report(0, 20, 0);
+        report(8, 20, 0);
+
+        assertFalse(SlotRule.awaitsSecondCalls(client));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21, false", "10, true"})
+    void shouldStopWaitingOnceCallsTakeEquallyLong(final long thirdMs, final boolean awaits) {
+        report(1, 20, 1);
+        report(25, 20, 1);
+        report(50, thirdMs, 1);
+
+        assertEquals(awaits, SlotRule.awaitsSecondCalls(client));
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 0, 2", "false, 0, 4", "true, 1000, 3"})
     void shouldGrowBeyondTheCoresOnlyForALastingBacklogIfCallsQueue(

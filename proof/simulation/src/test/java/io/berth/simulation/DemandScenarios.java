@@ -154,7 +154,10 @@ final class DemandScenarios {
         scene.waits(FUNCTION, 30 * MS);
         scene.keepBusy(0, FUNCTION, 40, 0);
         scene.busyWorker();
-        scene.pass(300 * MS);
+        for (final long runMs : new long[] {14, 40, 20, 8, 25, 12, 35, 5}) {
+            scene.waits(FUNCTION, runMs * MS);
+            scene.pass(runMs * MS);
+        }
         scene.computes(FUNCTION, MS / 5);
         scene.pass(600 * MS);
         scene.expectAllRan();

@@ -38,7 +38,7 @@ final class DemandMutants {
                             "sizes a function by its first calls",
                             "62",
                             "../demand/DemandBoard",
-                            "SlotRule.awaitsSecondCalls(client)",
+                            "isNew && !isSettled",
                             "false",
                             "a backlog starts",
                             judged("slow first calls of a brief function")),
