@@ -34,7 +34,7 @@ final class ClientDemand {
     boolean queues;
 
     /** When the client first reported a result. */
-    long firstResultNs;
+    private long firstResultNs;
 
     /**
      * The shortest run of the last two reports, or 0. The first call after a pause is always slow.
@@ -91,6 +91,11 @@ final class ClientDemand {
                         Math.max(
                                 transitNs,
                                 Math.min(LONGEST_DELAY_NS, recentLongestTransitNs / fade));
+    }
+
+    /** Returns for how long the client has reported results, or 0 if it has none. */
+    long resultsForNs() {
+        return meanRunNs == 0 ? 0 : reportedNs - firstResultNs;
     }
 
     long held() {

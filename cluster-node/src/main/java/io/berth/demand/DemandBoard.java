@@ -56,9 +56,10 @@ public final class DemandBoard implements DemandView {
         final List<ClientDemand> clients = new ArrayList<>();
         final long functionId;
         final int tenant;
+        final FirstCalls firstCalls;
 
         /** The latest measurement, which a new deployment inherits until it has its own. */
-        CallCost cost = CallCost.UNKNOWN;
+        CallCost cost;
 
         RejectReason cappedBy = RejectReason.NONE;
 
@@ -69,20 +70,11 @@ public final class DemandBoard implements DemandView {
         boolean hadBacklog;
         boolean isUnserved;
 
-        /** Whether the function was unmeasured at its first report. */
-        boolean isNew;
-
-        /** Whether the wait for second calls is over. The starts that follow must not renew it. */
-        boolean isSettled;
-
-        Entry(final long functionId, final int tenant) {
+        Entry(final long functionId, final int tenant, final CallCost inherited) {
             this.functionId = functionId;
             this.tenant = tenant;
-        }
-
-        /** The workers' first measurement is of those calls too, and so says no more. */
-        boolean hasOnlyFirstCalls(final ClientDemand client) {
-            return isNew && !isSettled && SlotRule.awaitsSecondCalls(client);
+            cost = inherited;
+            firstCalls = new FirstCalls(!inherited.isKnown());
         }
 
         boolean queues() {
@@ -122,7 +114,7 @@ public final class DemandBoard implements DemandView {
         }
         final Entry entry = entries.get(report.functionId());
         client.read(state.nowNs(), report);
-        entry.isSettled |= client.meanRunNs > 0 && !SlotRule.awaitsSecondCalls(client);
+        entry.firstCalls.onReport(client);
         size(function, entry, client);
         final boolean isSized = isSized(function, entry);
         entry.held = isSized ? (int) entry.sum(ClientDemand::held) : 0;
@@ -196,7 +188,7 @@ public final class DemandBoard implements DemandView {
         final boolean hasStarts = functions.get(function, FunctionTable.KEPT_STARTING) > 0;
         final boolean growsAtOnce =
                 cpu.hasIdle()
-                        && !entry.hasOnlyFirstCalls(client)
+                        && !entry.firstCalls.areAllOf(client)
                         && SlotRule.mostlyWaits(client, cost, hasStarts);
         final double step =
                 isSynthetic || growsAtOnce
@@ -243,7 +235,7 @@ public final class DemandBoard implements DemandView {
         final boolean mayBeBrief =
                 core.loads.isBrief(function)
                         || entry.gainsLittle(cost)
-                        || entry.hasOnlyFirstCalls(client);
+                        || entry.firstCalls.areAllOf(client);
         final int row = rowOf(client);
         return row != NONE && core.places.hasOwnWorker(row) && mayBeBrief
                 ? cpuOf(function).ofHosts()
@@ -283,7 +275,7 @@ public final class DemandBoard implements DemandView {
                 Math.max(
                         functions.get(function, FunctionTable.IN_FLIGHT),
                         Math.max(1, kept) * perSandbox);
-        if (entry.hasOnlyFirstCalls(client)) {
+        if (entry.firstCalls.areAllOf(client)) {
             return Math.max(paid, cores);
         }
         if (gainsLittle
@@ -326,10 +318,8 @@ public final class DemandBoard implements DemandView {
             entry.cost = measured;
         }
         if (entry.cost.isKnown()) {
-            final CallCost cost = entry.cost.correctedBy(client, cpuOf(function).hasIdle());
-            return entry.isNew && SlotRule.hasJustBegun(client)
-                    ? cost.atMost(client.meanRunNs)
-                    : cost;
+            return entry.firstCalls.discount(
+                    entry.cost.correctedBy(client, cpuOf(function).hasIdle()), client);
         }
         return isSynthetic ? new CallCost(client.meanRunNs, 0) : CallCost.guessed(client);
     }
@@ -427,9 +417,8 @@ public final class DemandBoard implements DemandView {
             entry =
                     new Entry(
                             state.functionId(function),
-                            functions.get(function, FunctionTable.TENANT));
-            entry.cost = inheritedCost(function);
-            entry.isNew = !entry.cost.isKnown();
+                            functions.get(function, FunctionTable.TENANT),
+                            inheritedCost(function));
             entries.put(entry.functionId, entry);
             functionsByTenant.incrementAndGet(entry.tenant);
             backlogs++;

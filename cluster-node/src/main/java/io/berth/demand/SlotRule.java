@@ -32,24 +32,6 @@ final class SlotRule {
     /** A first call loads code, and so takes longer to count as blocked. */
     private static final long FIRST_CALL_NS = 200_000_000L;
 
-    /** The second call of a brief function ends within this time after its first. */
-    private static final long SECOND_CALL_NS = 8_000_000L;
-
-    /** On a busy host, the first calls of a brief function take up to this long. */
-    private static final long SLOW_FIRST_CALL_NS = 50_000_000L;
-
-    /** A longer time in transit shows such a host, or that Berth's own code is still slow. */
-    private static final long SLOW_TRANSIT_NS = 500_000;
-
-    /** After this time, such calls have become as fast as they will be. */
-    private static final long WARMING_NS = 500_000_000L;
-
-    /** One such report is not enough, because the first calls of two sandboxes are alike too. */
-    private static final int STEADY_REPORTS = 2;
-
-    /** After this time, first calls no longer dominate the workers' measurement. */
-    private static final long BEGINNING_NS = 2_000_000_000L;
-
     private static final double FEW_SLOTS = 4;
     private static final double SLOW_GROWTH = 0.25;
 
@@ -126,21 +108,6 @@ final class SlotRule {
         final long seenNs = client.meanRunNs == 0 ? client.stalledNs - FIRST_CALL_NS : shortestNs;
         return Math.min(seenNs, cost.runNs())
                 > BLOCKED_AFTER_RUNS * (cost.cpuNs() + client.transitNs + BRIEF_CALL_NS);
-    }
-
-    /** Whether only first calls have ended, which load code, and better figures are imminent. */
-    static boolean awaitsSecondCalls(final ClientDemand client) {
-        final boolean maySpeedUp =
-                client.recentShortestRunNs < SLOW_FIRST_CALL_NS
-                        && client.recentLongestTransitNs > SLOW_TRANSIT_NS
-                        && client.steadyReports < STEADY_REPORTS;
-        final long awaitedNs = maySpeedUp ? WARMING_NS : SECOND_CALL_NS;
-        return client.meanRunNs > 0 && client.reportedNs - client.firstResultNs < awaitedNs;
-    }
-
-    /** Whether the workers' measurement may still consist mostly of first calls. */
-    static boolean hasJustBegun(final ClientDemand client) {
-        return client.meanRunNs > 0 && client.reportedNs - client.firstResultNs < BEGINNING_NS;
     }
 
     /** Returns the slots that a function may have before its next starts have finished. */

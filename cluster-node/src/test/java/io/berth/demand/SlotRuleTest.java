@@ -18,6 +18,7 @@ class SlotRuleTest {
     private static final CallCost INFLATED = new CallCost(26 * MS, MS / 2);
 
     private final ClientDemand client = new ClientDemand(1);
+    private final FirstCalls firstCalls = new FirstCalls(true);
 
     private void report(final long atMs, final long runMs, final long transitMs) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -35,6 +36,7 @@ class SlotRuleTest {
                         .wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder())
                         .functions()
                         .next());
+        firstCalls.onReport(client);
     }
 
     @Test
@@ -80,7 +82,7 @@ class SlotRuleTest {
         report(0, runMs, 1);
         report(laterMs, runMs, 1);
 
-        assertEquals(awaits, SlotRule.awaitsSecondCalls(client));
+        assertEquals(awaits, firstCalls.areAllOf(client));
     }
 
     @Test
@@ -88,7 +90,7 @@ class SlotRuleTest {
         report(0, 20, 0);
         report(8, 20, 0);
 
-        assertFalse(SlotRule.awaitsSecondCalls(client));
+        assertFalse(firstCalls.areAllOf(client));
     }
 
     @ParameterizedTest
@@ -98,7 +100,26 @@ class SlotRuleTest {
         report(25, 20, 1);
         report(50, thirdMs, 1);
 
-        assertEquals(awaits, SlotRule.awaitsSecondCalls(client));
+        assertEquals(awaits, firstCalls.areAllOf(client));
+    }
+
+    @Test
+    void shouldNotWaitForSecondCallsAgainWhenStartsSlowTheCalls() {
+        report(0, 20, 0);
+        report(8, 20, 0);
+        report(16, 40, 1);
+
+        assertFalse(firstCalls.areAllOf(client));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1999, 3", "true, 2000, 26", "false, 1999, 26"})
+    void shouldPreferTheClientsMeanOnlyWhileFirstCallsDominateTheMeasurement(
+            final boolean isNew, final long laterMs, final long runMs) {
+        report(0, 3, 0);
+        report(laterMs, 3, 0);
+
+        assertEquals(runMs * MS, new FirstCalls(isNew).discount(INFLATED, client).runNs());
     }
 
     @ParameterizedTest
