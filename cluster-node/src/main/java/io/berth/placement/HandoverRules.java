@@ -6,7 +6,6 @@ import io.berth.placement.message.OperatorRequests;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.InvocationTable;
-import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.SandboxTable;
 import io.berth.placement.state.WorkerTable;
@@ -85,7 +84,11 @@ public final class HandoverRules {
                         && functions.get(function, FunctionTable.KEPT) < wanted
                         && core.rebalancer.mayStartInBackground(function);
                 i++) {
-            final int worker = core.starts.choice.choose(function, Limits.ANY_ZONE);
+            final int worker =
+                    core.starts.choice.choose(
+                            function,
+                            core.places.ofSuccessor(
+                                    function, functions.get(function, FunctionTable.KEPT)));
             if (worker == NONE) {
                 return functions.get(function, FunctionTable.KEPT_STARTING)
                         + (core.starts.choice.lacksOnlyStartSlot(function) ? 1 : 0);

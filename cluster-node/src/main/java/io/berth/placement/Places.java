@@ -4,6 +4,7 @@ import static io.berth.placement.state.RecordTable.NONE;
 
 import io.berth.placement.state.ClientTable;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.placement.state.IndexList;
 import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.Limits;
 import io.berth.placement.state.PlacementState;
@@ -16,6 +17,9 @@ import io.berth.placement.state.WorkerTable;
  */
 public final class Places {
     private static final int FIRST_WORKER = Limits.ANY_ZONE + 1;
+
+    /** Limits the walk over a function's bookings. */
+    private static final int MAX_SUCCESSORS = 64;
 
     private final PlacementCore core;
     private final PlacementState state;
@@ -44,6 +48,28 @@ public final class Places {
                         : state.clients.get(client, ClientTable.OWN_WORKER_ID);
         final int worker = workerId == 0 ? NONE : state.findWorker(workerId);
         return worker == NONE ? zone : FIRST_WORKER + worker;
+    }
+
+    /**
+     * Returns the place for the successor of the function's booking with this index, counting in a
+     * circle. A version without bookings is about to get the calls of another that has some.
+     */
+    int ofSuccessor(final int function, final int index) {
+        final IndexList bookings = state.openBookings.ofFunction;
+        int first = bookings.first(function);
+        for (int version = state.functions.baseOf(function);
+                first == NONE && version != NONE;
+                version = state.functions.nextVersion(version)) {
+            first = bookings.first(version);
+        }
+        if (first == NONE) {
+            return Limits.ANY_ZONE;
+        }
+        int booking = first;
+        for (int i = 0; i < index % MAX_SUCCESSORS; i++) {
+            booking = bookings.next(booking) == NONE ? first : bookings.next(booking);
+        }
+        return of(state.invocations.get(booking, InvocationTable.CLIENT), Limits.ANY_ZONE);
     }
 
     /**

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.berth.placement.RecordingOutput.Said;
 import io.berth.placement.message.ClientRequests.OwnWorker;
+import io.berth.placement.message.OperatorRequests.Handover;
 import io.berth.placement.state.FeatureLevel;
+import io.berth.schemas.protocol.HandoverStep;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,6 +151,26 @@ class OwnWorkerTest {
         first.use(booking, 1_000, 0);
 
         assertEquals(1, fleet.starts().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldPrepareAVersionWhereTheCallersOfAnotherVersionAre(final int own) {
+        final List<Cell.Worker> workers =
+                List.of(
+                        worker("a", 2, "10.0.0.1"),
+                        worker("b", 2, "10.0.0.2"),
+                        worker("c", 2, "10.0.0.3"));
+        own(workers.get(own));
+        final Publisher operator = new Publisher(fleet.cell);
+        final long first = operator.publish(FunctionMaker.named("f").code("old"));
+        operator.publish(FunctionMaker.named("f").code("new"));
+        fleet.call(first, 1, LoadedCluster.BOOKS);
+        fleet.cell.out.clear();
+
+        fleet.cell.receive(new Handover(Cell.ADMIN, 2, "acme", "f:2", HandoverStep.PREPARE, 1));
+
+        assertEquals(1, fleet.startsOn(workers.get(own)));
     }
 
     @Test

@@ -44,6 +44,9 @@ final class DemandScenarios {
                             Map.entry("two tenants with backlogs", DemandScenarios::tenants),
                             Map.entry("a deployment with a handover", DemandScenarios::deployment),
                             Map.entry(
+                                    "deployments beside an own worker",
+                                    DemandScenarios::deploymentsAtHome),
+                            Map.entry(
                                     "a handover that nobody ends",
                                     DemandScenarios::forgottenHandover),
                             Map.entry(
@@ -322,6 +325,24 @@ final class DemandScenarios {
         final Set<Long> former = beginHandover();
         deploy();
         finishHandover(former);
+    }
+
+    private void deploymentsAtHome() {
+        begin(2_000, 2_000, 2_000);
+        final SimulatedWorker own = scene.worker(1);
+        scene.world.clients.get(0).ownWorker = own;
+        scene.waits(FUNCTION, 40 * MS);
+        scene.keepBusy(0, FUNCTION, 1, SECOND);
+        for (int i = 0; i < 3; i++) {
+            scene.world.operator.handOver(FUNCTION, HandoverStep.BEGIN, 0);
+            final Set<Long> former = heldTokens();
+            scene.world.operator.createFunction(Scenario.settings(6, SECOND + i));
+            finishHandover(former);
+            expect(
+                    own.sandboxes().count() == scene.sandboxes(),
+                    "a deployment moves calls off the own worker");
+            scene.keepBusy(0, FUNCTION, 1, SECOND);
+        }
     }
 
     private void drain() {

@@ -67,6 +67,14 @@ final class DemandMutants {
                             "stays idle",
                             judged("three workers with half a core each")),
                     ofHeart(
+                            "starts a handover's sandboxes on any worker",
+                            "71",
+                            "Places",
+                            "if (first == NONE) {",
+                            "if (true) {",
+                            "off the own worker",
+                            judged("deployments beside an own worker")),
+                    ofHeart(
                             "prepares nothing for an alias's rollback",
                             "64",
                             "HandoverRules",
