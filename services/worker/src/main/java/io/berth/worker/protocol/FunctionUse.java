@@ -99,23 +99,30 @@ final class FunctionUse {
         waited = waited * DECAY + sampledWaitNs;
         wall = wall * DECAY + newWallNs;
         ended = ended * DECAY + (endedNs - endedAtRoundNs);
-        runs = runs * DECAY + (endedRuns - runsAtRound);
+        final long newRuns = endedRuns - runsAtRound;
+        runs = runs * DECAY + newRuns;
         sampledCpuNs = 0;
         sampledWaitNs = 0;
         wallAtRoundNs += newWallNs;
         endedAtRoundNs = endedNs;
         runsAtRound = endedRuns;
         if (isSampled) {
-            estimate(running == 0 ? 0 : runningNs / running);
+            estimate(runningNs, newRuns);
         }
         return true;
     }
 
     /**
-     * @param meanAgeNs the mean age of the active runs, which is all we know about a long call.
+     * The age of the active runs is all that is known about long calls. Each counts as much as a
+     * run that has just ended, so that one delayed run among many brief ones changes little.
      */
-    private void estimate(final long meanAgeNs) {
-        final double callWallNs = Math.max(runs > 0 ? ended / runs : 0, meanAgeNs);
+    private void estimate(final long runningNs, final long newRuns) {
+        final double meanNs = runs > 0 ? ended / runs : 0;
+        final double callWallNs =
+                running == 0
+                        ? meanNs
+                        : Math.max(meanNs, (runningNs + newRuns * meanNs) / (running + newRuns));
+
         final double blocked = Math.max(0, wall - cpu - waited - runs * HANDOVER_SLACK_NS);
         final double threads = Math.max(1, (cpu + waited) / wall);
         callCpuNs = (long) (callWallNs * cpu / wall);
