@@ -43,6 +43,14 @@ final class PipelineMutants {
                             "was the last",
                             judged("a deep pipeline that is recalled with runs ahead")),
                     ofWorker(
+                            "sends runs ahead under a booking that is ending",
+                            "65",
+                            "Successors",
+                            "|| slot.booking.state != Booking.State.OPEN",
+                            "",
+                            "ignores a recall",
+                            judged("a deep pipeline that is recalled with runs ahead")),
+                    ofWorker(
                             "sends a run ahead that may begin after the lease",
                             "65",
                             "Successors",
