@@ -1,6 +1,7 @@
 package io.berth.isolation;
 
 import io.berth.config.ProcessProperties;
+import io.berth.config.RelaySetting;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,10 +67,13 @@ public record IsolationSettings(
                                 "berth.aeron.dir",
                                 "berth.worker.function.log.dir",
                                 "berth.worker.history.dir")
-                        .map(properties::path)
-                        .filter(Objects::nonNull);
+                        .map(properties::path);
         return Stream.concat(
-                        own, Stream.of(properties.pathOrSibling("berth.master.key", "master.key")))
+                        own,
+                        Stream.of(
+                                properties.pathOrSibling("berth.master.key", "master.key"),
+                                RelaySetting.read(properties)))
+                .filter(Objects::nonNull)
                 .toList();
     }
 

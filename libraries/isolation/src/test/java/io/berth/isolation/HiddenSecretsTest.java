@@ -26,18 +26,22 @@ class HiddenSecretsTest {
                 List.of(
                         "visible",
                         "conf/master.key",
+                        "run/relay.socket",
                         ".berth/cluster.properties",
                         ".berth/node-0/master.key")) {
             Scripts.writable(prefix.resolve(file), file + '\n');
         }
-        final Path settings = Files.writeString(prefix.resolve("conf/worker.properties"), "");
+        final Path settings =
+                Files.writeString(
+                        prefix.resolve("conf/worker.properties"),
+                        "berth.relay.socket=" + prefix.resolve("run/relay.socket"));
         try (Scripts scripts =
                 new Scripts(
                         IsolationSettings.of(ProcessProperties.load(settings)).withKind(kind),
                         prefix.resolve(".berth/worker-0"),
                         true)) {
             final String script =
-                    "cd \"$PREFIX\"; echo $(cat visible conf/master.key .berth/node-0/master.key 2>/dev/null) $SECRET; sleep 60";
+                    "cd \"$PREFIX\"; echo $(cat visible conf/master.key run/relay.socket .berth/node-0/master.key 2>/dev/null) $SECRET; sleep 60";
             final Guest guest =
                     scripts.start(
                             scripts.spec(
