@@ -58,6 +58,7 @@ make_class_archive() {
     sed -E "$WITHOUT_HEIRS" "$part/classes" >"$part/list" &&
     "$java_home/bin/java" "$@" -XX:+UseG1GC -Xshare:dump -XX:SharedClassListFile="$part/list" \
       -XX:SharedArchiveFile="$part/archive" -cp "$class_path"; then
+    sync "$part/archive"
     mv "$part/archive" "$archive"
   else
     : >"$archive"

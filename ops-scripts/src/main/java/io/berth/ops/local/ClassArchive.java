@@ -1,33 +1,38 @@
 package io.berth.ops.local;
 
+import io.berth.storage.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The class-data archive of a local cluster's JVMs, which halves the CPU time of their start. Until
- * it exists, each JVM lists the classes that it loads, and the next start makes it from the lists.
- * An empty archive records a failure. {@code bin/berth} deletes an archive that is out of date.
+ * The class-data archive of a local cluster's JVMs, which shortens their start. Until it exists,
+ * each JVM lists the classes that it loads, and the next start makes it from the lists. An empty
+ * archive records a failure. {@code bin/berth} deletes an archive that is out of date.
  */
 public final class ClassArchive {
     private static final String PROPERTY = "io.berth.class.archive";
     private static final String LIST = ".classes";
+    private static final String DRAFT = "\\d{1,9}\\.(list|part)";
 
     /** Without this limit, a process that keeps crashing would fill the disk with lists. */
     private static final int MAX_LISTS = 16;
 
     /** Lists without this class come from a cluster that had no worker, or did not start. */
     private static final String OF_A_WHOLE_CLUSTER = "io/berth/worker/WorkerAgent";
+
+    /** An archive takes about 70 MB, and must not take the last space from the cluster's data. */
+    private static final long MIN_FREE_BYTES = 256 << 20;
 
     private final Path file;
 
@@ -61,8 +66,9 @@ public final class ClassArchive {
         final List<Path> lists = lists();
         try {
             Files.createDirectories(file.getParent());
+            deleteAbandonedDrafts();
             final Set<String> classes = merged(lists);
-            if (!Files.exists(file) && classes.contains(OF_A_WHOLE_CLUSTER)) {
+            if (!Files.exists(file) && classes.contains(OF_A_WHOLE_CLUSTER) && hasSpace()) {
                 progress.accept(
                         "archiving classes, so that clusters start sooner; this is done once");
                 dump(classes, jars);
@@ -73,6 +79,20 @@ public final class ClassArchive {
             Thread.currentThread().interrupt();
         }
         lists.forEach(list -> list.toFile().delete());
+    }
+
+    private boolean hasSpace() {
+        return file.getParent().toFile().getUsableSpace() >= MIN_FREE_BYTES;
+    }
+
+    /** A command that is killed during its dump leaves files that are named after its pid. */
+    private void deleteAbandonedDrafts() throws IOException {
+        for (final Path draft : siblings(DRAFT)) {
+            final String pid = draft.toString().substring(file.toString().length()).split("\\.")[1];
+            if (ProcessHandle.of(Long.parseLong(pid)).isEmpty()) {
+                Files.deleteIfExists(draft);
+            }
+        }
     }
 
     private static Set<String> merged(final List<Path> lists) throws IOException {
@@ -112,7 +132,7 @@ public final class ClassArchive {
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                             .start();
             if (dump.waitFor() == 0) {
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.rename(part, file);
             } else {
                 Files.createFile(file);
             }
@@ -123,9 +143,15 @@ public final class ClassArchive {
     }
 
     private List<Path> lists() {
+        return siblings(".*" + Pattern.quote(LIST));
+    }
+
+    /** Returns the files whose names are that of the archive, a dot and a match of the pattern. */
+    private List<Path> siblings(final String pattern) {
+        final Pattern name = Pattern.compile(Pattern.quote(file + ".") + pattern);
+
         try (Stream<Path> files = Files.list(file.getParent())) {
-            return files.filter(other -> other.toString().startsWith(file + "."))
-                    .filter(other -> other.toString().endsWith(LIST))
+            return files.filter(other -> name.matcher(other.toString()).matches())
                     .sorted()
                     .toList();
         } catch (final IOException ex) {

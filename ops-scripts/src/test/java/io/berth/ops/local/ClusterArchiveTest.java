@@ -2,7 +2,9 @@ package io.berth.ops.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.berth.testing.Program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +69,35 @@ class ClusterArchiveTest {
         assertEquals(1, progress.size());
         assertEquals(List.of(), archive.options());
         assertEquals(List.of("cluster.jsa"), names());
+    }
+
+    @Test
+    void shouldDeleteOnlyTheDraftsOfCommandsThatHaveEnded() throws IOException {
+        final String running = "cluster.jsa." + ProcessHandle.current().pid() + ".part";
+        for (final String name :
+                List.of(running, "cluster.jsa.999999999.part", "cluster.jsa.999999999.list")) {
+            Files.createFile(directory.resolve(name));
+        }
+
+        archive.makeIfListed(List.of(), progress::add);
+
+        assertEquals(List.of(running), names());
+    }
+
+    @Test
+    void shouldTryAgainLaterIfTheDiskIsNearlyFull() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "mounting needs root");
+        Program.of("mount -t tmpfs -o size=1m tmpfs", directory).ok();
+        try {
+            list(1, WORKER);
+
+            archive.makeIfListed(List.of(), progress::add);
+
+            assertEquals(List.of(), names());
+            assertTrue(archive.options().get(0).startsWith("-XX:DumpLoadedClassList="));
+        } finally {
+            Program.of("umount", directory).ok();
+        }
     }
 
     @Test
