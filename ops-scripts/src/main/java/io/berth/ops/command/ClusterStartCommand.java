@@ -226,7 +226,7 @@ public final class ClusterStartCommand extends ReportingCommand {
             final ClusterStarter starter =
                     new ClusterStarter(cluster, out::println).warmUpFor(warmUp);
             leader =
-                    starter.startWithoutEventStore(
+                    starter.startForInvocations(
                             cell -> new LocalKeys(cluster).setUp(cell, requireKeys));
             if (startsEventStore) {
                 starter.startEventStore();

@@ -40,7 +40,7 @@ public final class ClusterStarter {
 
     /** Like {@link #start()}, but runs an action on the cluster before the workers start. */
     public int start(final Consumer<AdminSession> beforeWorkers) {
-        final int leader = startWithoutEventStore(beforeWorkers);
+        final int leader = startForInvocations(beforeWorkers);
         // Last, so that it does not take CPU from the processes that a first call needs.
         startEventStore();
         return leader;
@@ -50,7 +50,7 @@ public final class ClusterStarter {
      * Like {@link #start(Consumer)}, but leaves {@link #startEventStore} to the caller. A warm-up
      * leaves a core idle, so the store then starts beside it.
      */
-    public int startWithoutEventStore(final Consumer<AdminSession> beforeWorkers) {
+    public int startForInvocations(final Consumer<AdminSession> beforeWorkers) {
         if (cluster.processes().noneMatch(LocalProcess::isRunning)) {
             ClassArchive.named()
                     .ifPresent(
