@@ -31,6 +31,9 @@ final class JavaCommand {
     /** The heap of a process that has both a worker and a front end. */
     static final List<String> OF_RELAY = List.of("-Xms64m", "-Xmx1536m", "-Xmn32m");
 
+    private static final Path HUGE_PAGE_MODES =
+            Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+
     private JavaCommand() {}
 
     /** {@code home} receives copies of the jars that an update has removed since the first call. */
@@ -42,11 +45,26 @@ final class JavaCommand {
         final List<String> command = new ArrayList<>(inSessionOfItsOwn());
         command.addAll(withModuleOptions());
         command.addAll(COMMON);
+        command.addAll(hugePageOptions(HUGE_PAGE_MODES));
+
         command.addAll(jvmOptions);
         command.addAll(classOptions(classPath(home), ClassArchive.named()));
         command.add(mainClass);
         command.add(argument);
         return command;
+    }
+
+    /**
+     * Returns the option for huge pages if Linux offers them. A JVM elsewhere would warn or fail.
+     */
+    static List<String> hugePageOptions(final Path modes) {
+        try {
+            return Files.readString(modes).contains("[never]")
+                    ? List.of()
+                    : List.of("-XX:+UseTransparentHugePages");
+        } catch (final IOException notOffered) {
+            return List.of();
+        }
     }
 
     /** Returns Java with the options in which a JVM must agree with its class-data archive. */
