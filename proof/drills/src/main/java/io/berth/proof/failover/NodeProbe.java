@@ -42,7 +42,9 @@ public final class NodeProbe implements AutoCloseable {
     /** Reads the counters. All are {@link #ABSENT} while the node is down. */
     public void look() {
         final ProcessIdentity running =
-                process.identity().filter(ProcessIdentity::isAlive).orElse(null);
+                mapped != null && mappedFor.isAlive()
+                        ? mappedFor
+                        : process.identity().filter(ProcessIdentity::isAlive).orElse(null);
         if (mapped != null && !mappedFor.equals(running)) {
             unmap();
         }

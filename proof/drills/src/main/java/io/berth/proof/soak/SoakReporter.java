@@ -101,7 +101,12 @@ final class SoakReporter implements Runnable, AutoCloseable {
         }
         if (nowNs - nextLookNs >= 0) {
             watch.look(nowNs);
-            nextLookNs = Math.max(nowNs, nextLookNs + settings.lookInterval().toNanos());
+            nextLookNs =
+                    Math.max(
+                            nowNs,
+                            nextLookNs
+                                    + settings.lookInterval(Duration.ofNanos(nowNs - startNs))
+                                            .toNanos());
         }
         show(nowNs);
     }

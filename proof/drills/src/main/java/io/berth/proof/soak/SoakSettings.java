@@ -38,6 +38,7 @@ public record SoakSettings(
     private static final Duration LONG = Duration.ofHours(1);
     private static final Duration MAX_BETWEEN_LOOKS = Duration.ofSeconds(30);
     private static final Duration LEAST_BETWEEN_LOOKS = Duration.ofMillis(500);
+    private static final Duration LEAST_WHILE_SETTLING = Duration.ofSeconds(5);
     private static final int LOOKS = 400;
 
     /**
@@ -96,12 +97,18 @@ public record SoakSettings(
         return Duration.ofSeconds(length.compareTo(LONG) <= 0 ? 1 : 10);
     }
 
-    /** Returns the time between samples of the processes' resource use. */
-    Duration lookInterval() {
+    /**
+     * Returns the time until the next sample of the processes' resource use. Samples within
+     * --settle are not judged, and would take CPU from a cluster that is still catching up.
+     */
+    Duration lookInterval(final Duration elapsed) {
+        final boolean isSettling =
+                elapsed.plus(LEAST_WHILE_SETTLING).compareTo(maintenance.settle()) < 0;
+        final Duration least = isSettling ? LEAST_WHILE_SETTLING : LEAST_BETWEEN_LOOKS;
         final Duration even = length.dividedBy(LOOKS);
         return even.compareTo(MAX_BETWEEN_LOOKS) > 0
                 ? MAX_BETWEEN_LOOKS
-                : even.compareTo(LEAST_BETWEEN_LOOKS) < 0 ? LEAST_BETWEEN_LOOKS : even;
+                : even.compareTo(least) < 0 ? least : even;
     }
 
     /** A mutable builder for the settings. */

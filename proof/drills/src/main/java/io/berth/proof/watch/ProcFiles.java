@@ -66,7 +66,10 @@ public final class ProcFiles {
         }
     }
 
-    /** Bytes of private memory between two addresses. */
+    /**
+     * Returns the bytes of private memory between two addresses. It reads no further mappings,
+     * because the kernel locks each one to count its pages, which delays the process.
+     */
     long anonymousWithin(final long from, final long to) {
         long sum = 0;
         boolean inside = false;
@@ -75,7 +78,10 @@ public final class ProcFiles {
                 if (isRange(line)) {
                     final int dash = line.indexOf('-');
                     final long start = Long.parseUnsignedLong(line.substring(0, dash), 16);
-                    inside = start >= from && start < to;
+                    if (Long.compareUnsigned(start, to) >= 0) {
+                        break;
+                    }
+                    inside = start >= from;
                 } else if (inside && line.startsWith("Anonymous:")) {
                     sum += field(List.of(line), "Anonymous:") * KB;
                 }

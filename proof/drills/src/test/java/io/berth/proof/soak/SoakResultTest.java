@@ -72,6 +72,15 @@ class SoakResultTest {
     }
 
     @Test
+    void shouldSampleRarelyUntilTheSamplesAreJudged() {
+        final SoakSettings settings = result(1).settings();
+        final Duration settle = settings.maintenance().settle();
+
+        assertEquals(Duration.ofSeconds(5), settings.lookInterval(settle.minusSeconds(6)));
+        assertEquals(Duration.ofMillis(500), settings.lookInterval(settle.minusSeconds(4)));
+    }
+
+    @Test
     void shouldHoldWhenEnoughCompletedAndEveryCallHasAnEnd() {
         end(ClientEnd.RAN, EndReason.NONE, PlacementKind.WARM);
         end(ClientEnd.NOT_RUN, EndReason.DEADLINE, PlacementKind.NONE);
