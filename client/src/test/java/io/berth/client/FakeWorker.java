@@ -53,8 +53,8 @@ final class FakeWorker implements AutoCloseable {
                                     PayloadChannels.answerPublication(
                                             StreamPair.SMALL, endpoint, image),
                                     PayloadChannels.ANSWER_STREAM_ID));
-            // A response would be lost until its stream is connected.
-            if (answers.get(image.sessionId()).isConnected()) {
+            // A response would be lost until its stream is connected and has a window.
+            if (answers.get(image.sessionId()).availableWindow() > 0) {
                 image.poll(assembler, 64);
             }
         }
