@@ -5,6 +5,8 @@
 # picocli targets Java 5, and its classes can be archived only if no newer subclass is.
 readonly WITHOUT_HEIRS='/^@.*picocli/d; /^io\/berth\/ops\/.*(Converter|CommandFactory|[$]Version)( |$)/d'
 
+readonly MIN_FREE_KB=262144
+
 # Succeeds if the archive $1 is newer than the Java in $2 and the libraries in $3.
 is_archive_fresh() {
   [[ -e "$1" && -z "$(find "$2/release" "$3"/*.jar -cnewer "$1" 2>/dev/null)" ]]
@@ -48,10 +50,13 @@ class_archive() {
   done
 }
 
-# A failure leaves an empty archive, so that later commands do not retry.
+# A failure leaves an empty archive, so that later commands do not retry. A nearly full disk
+# only postpones the archive.
 make_class_archive() {
-  local archive=$1 java_home=$2 class_path=$3 part
+  local archive=$1 java_home=$2 class_path=$3 part free_kb
   shift 3
+  read -r _ _ _ free_kb _ < <(df -Pk "${archive%/*}" 2>/dev/null | tail -n 1) || true
+  [[ "$free_kb" == *[^0-9]* ]] || ((${free_kb:-MIN_FREE_KB} >= MIN_FREE_KB)) || return 0
   part=$(mktemp -d "$archive.XXXXXX") || return 0
   printf 'berth: getting ready for the Java in %s; this is done once\n' "$java_home" >&2
   if "$java_home/bin/java" "$@" -XX:DumpLoadedClassList="$part/classes" -cp "$class_path" io.berth.ops.Rehearsal &&

@@ -33,6 +33,7 @@ class ClassArchiveTest {
                 doctor | deploy | functions) printf %s "$access" ;;
                 invoke) locale charmap 2>&1 ;;
                 --enable-final-field-mutation=*) [ -z "$SHOW_FIELDS" ] || echo "$option" ;;
+                                -XX:+UseTransparentHugePages) [ -z "$SHOW_PAGES" ] || echo huge ;;
                 *.jar) [ -z "$SHOW_JARS" ] || echo "$option" ;;
               esac
             done
@@ -66,6 +67,28 @@ class ClassArchiveTest {
 
         assertEquals(archive, archive());
         assertEquals(2, made());
+    }
+
+    @Test
+    void shouldMakeItOnlyOnceTheDiskHasSpace() throws Exception {
+        final String script =
+                "df() { printf 'head\\ndisk 9 9 1000\\n'; };"
+                        + " source src/main/dist/bin/class-archive.bash; class_archive \"$@\"";
+
+        assertTrue(Files.notExists(Path.of(bash(script, "test", javaHome, lib, "a.jar").ok())));
+        assertTrue(Files.size(archive()) > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"worker,true", "front-end,true", "node,false"})
+    void shouldAskForHugePagesOnThePathOfACall(final String role, final boolean asks)
+            throws Exception {
+        final Path setting = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        final boolean isOffered =
+                Files.exists(setting) && !Files.readString(setting).contains("[never]");
+        final Program service = launch("berth-service", role, "file").variable("SHOW_PAGES", 1);
+
+        assertEquals(asks && isOffered ? "huge" : "", service.ok().strip());
     }
 
     /** A file in the place of the directory takes nothing, from root neither. */
