@@ -30,6 +30,11 @@ class OwnWorkerTest {
         return fleet.worker(name, cores);
     }
 
+    private List<Cell.Worker> threeHosts() {
+        return List.of(
+                worker("a", 2, "10.0.0.1"), worker("b", 2, "10.0.0.2"), worker("c", 2, "10.0.0.3"));
+    }
+
     private long brief() {
         final long function = fleet.function("f");
         fleet.measureNs(function, BRIEF_NS, BRIEF_NS);
@@ -39,11 +44,7 @@ class OwnWorkerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void shouldStartOnTheOwnWorkerUntilItsCoresAreTaken(final int own) {
-        final List<Cell.Worker> workers =
-                List.of(
-                        worker("a", 2, "10.0.0.1"),
-                        worker("b", 2, "10.0.0.2"),
-                        worker("c", 2, "10.0.0.3"));
+        final List<Cell.Worker> workers = threeHosts();
         own(workers.get(own));
 
         fleet.call(fleet.computing("f"), 4, 0);
@@ -156,11 +157,7 @@ class OwnWorkerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void shouldPrepareAVersionWhereTheCallersOfAnotherVersionAre(final int own) {
-        final List<Cell.Worker> workers =
-                List.of(
-                        worker("a", 2, "10.0.0.1"),
-                        worker("b", 2, "10.0.0.2"),
-                        worker("c", 2, "10.0.0.3"));
+        final List<Cell.Worker> workers = threeHosts();
         own(workers.get(own));
         final Publisher operator = new Publisher(fleet.cell);
         final long first = operator.publish(FunctionMaker.named("f").code("old"));
