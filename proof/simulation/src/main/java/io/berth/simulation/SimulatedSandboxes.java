@@ -31,6 +31,8 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
     /** The queues of the sandboxes that take runs ahead. */
     private final Map<Long, WaitingRuns> queues = new HashMap<>();
 
+    private long runsAhead;
+
     private final Set<Long> crashed = new HashSet<>();
 
     SimulatedSandboxes(
@@ -192,7 +194,12 @@ public final class SimulatedSandboxes extends WorkerSandboxes {
     @Override
     public void runAhead(
             final RunDecoder run, final RunInput input, final long ticket, final long beginByNs) {
+        runsAhead++;
         queues.get(run.sandboxId()).add(run, ticket, beginByNs);
+    }
+
+    long runsAhead() {
+        return runsAhead;
     }
 
     /** Returns the most runs that wait in one sandbox. */

@@ -43,6 +43,7 @@ final class PipelineScenarios {
                 PipelineScenarios::lateResults);
         add("deployments in a pipeline", PipelineScenarios::deployments);
         add("a deep pipeline that is recalled", PipelineScenarios::deepAndRecalled);
+        add("a pipeline whose only booking is recalled", PipelineScenarios::onlyBookingRecalled);
         add("a deep pipeline", PipelineScenarios::deepQueues);
         add("a deep pipeline on broken connections", PipelineScenarios::deepAndBroken);
         add("a pipeline whose sandboxes are stopped", PipelineScenarios::stops);
@@ -231,6 +232,27 @@ final class PipelineScenarios {
         awaitQueueOf(4);
         scene.computes(FUNCTION, 2 * BRIEF_NS); // so that the queues never run dry
         recalls();
+    }
+
+    /** The runs that already wait in the sandbox may begin, but none may join them. */
+    private void onlyBookingRecalled() {
+        scene.create(FUNCTION, 1, 1_000);
+        deepen();
+        scene.computes(FUNCTION, 2 * BRIEF_NS);
+        for (int i = 0; i < 8; i++) {
+            scene.pass(300 * MS);
+            awaitQueueOf(3);
+            final long recalls = scene.scenario.said("recallBooking");
+            final SimulatedCall other = scene.call(1, FUNCTION);
+            scene.scenario.until(() -> scene.scenario.said("recallBooking") > recalls, "a recall");
+            scene.pass(4 * MS); // until the worker has it
+            final long ahead = scene.worker(0).sandboxes().runsAhead();
+            scene.expectWithin(50 * MS, () -> other.begins > 0, "a pipeline ignores a recall");
+            expect(
+                    scene.worker(0).sandboxes().runsAhead() == ahead,
+                    "a recalled booking sends more runs ahead");
+        }
+        scene.expectAllRan();
     }
 
     private void deepAndBroken() {

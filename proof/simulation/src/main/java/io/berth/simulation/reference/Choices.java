@@ -171,7 +171,16 @@ final class Choices {
     boolean isBestForStart(final Worker chosen, final Function function, final boolean mayBeMove) {
         return load.hasFreeCore(chosen)
                 || peers(chosen, function, mayBeMove)
+                        .filter(w -> !mayStayHome(function, chosen, w))
                         .allMatch(w -> load.slowdown(w) >= load.slowdown(chosen));
+    }
+
+    /** Returns whether a client's own worker keeps brief calls from another worker of its host. */
+    private boolean mayStayHome(final Function function, final Worker own, final Worker other) {
+        return LoadRules.isBrief(function)
+                && other.endpoint.startsWith(own.endpoint.replaceFirst("[0-9]+$", ""))
+                && cell.clients.values().stream()
+                        .anyMatch(client -> cell.workers.get(client.ownWorkerId) == own);
     }
 
     /** Returns whether LEAST_LOADED selects another worker, which has a free core and must win. */

@@ -93,4 +93,8 @@ public final class LoadRules {
     static boolean leavesStartSlot(final long startDemand, final long available) {
         return startDemand < 2 * available + CORE;
     }
+
+    static boolean isBrief(final NaiveRecords.Function function) {
+        return (function.soloNs + HANDOVER_NS) / CORE * function.share < MS;
+    }
 }

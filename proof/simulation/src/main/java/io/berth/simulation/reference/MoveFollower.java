@@ -144,10 +144,9 @@ final class MoveFollower {
     }
 
     private boolean mayMove(final Function function, final Worker from, final Worker to) {
-        final boolean isBrief =
-                (function.soloNs + LoadRules.HANDOVER_NS) / CORE * function.share < 1_000_000;
+
         return cell.level < 4
-                || !isBrief
+                || !LoadRules.isBrief(function)
                 || !LoadRules.hasIdleCpu(from.idle, from.available)
                         && to.idle >= Math.min(CORE, to.cores / 2);
     }

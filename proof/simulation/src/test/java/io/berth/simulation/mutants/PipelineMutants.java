@@ -48,8 +48,8 @@ final class PipelineMutants {
                             "Successors",
                             "|| slot.booking.state != Booking.State.OPEN",
                             "",
-                            "ignores a recall",
-                            judged("a deep pipeline that is recalled with runs ahead")),
+                            "sends more runs ahead",
+                            judged("a pipeline whose only booking is recalled with runs ahead")),
                     ofWorker(
                             "sends a run ahead that may begin after the lease",
                             "65",
