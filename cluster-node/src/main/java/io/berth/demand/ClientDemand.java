@@ -49,6 +49,8 @@ final class ClientDemand {
 
     long recentLongestTransitNs;
 
+    private long backlogSinceNs;
+
     /** The slots that this client's work needs. */
     double wanted;
 
@@ -59,12 +61,20 @@ final class ClientDemand {
         this.sessionId = sessionId;
     }
 
+    /** Returns for how long every report has had a backlog. */
+    long backlogForNs() {
+        return backlog == 0 ? 0 : reportedNs - backlogSinceNs;
+    }
+
     void read(final long nowNs, final DemandDecoder.FunctionsDecoder report) {
         final double fade = StrictMath.pow(2, (nowNs - reportedNs) / HALF_LIFE_NS);
         final boolean hasProgressed = report.stalledUs() * NS_PER_US < nowNs - reportedNs;
         reportedNs = nowNs;
         callsPerSecond = Math.min(MAX_CALLS, report.callsPerSecond());
         running = Math.min(MAX_CALLS, report.running());
+        if (backlog == 0) {
+            backlogSinceNs = nowNs;
+        }
         backlog = Math.min(MAX_CALLS, report.backlog());
         backlogWithoutMayWait = Math.min(backlog, report.backlogWithoutMayWait());
         if (meanRunNs == 0) {

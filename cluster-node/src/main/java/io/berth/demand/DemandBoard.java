@@ -162,11 +162,12 @@ public final class DemandBoard implements DemandView {
         final CallCost cost = costOf(function, entry, client, isSynthetic);
         final EligibleCpu cpu = cpuOf(function);
         final int perSandbox = functions.perSandbox(function);
+        final int idleSlots = functions.get(function, FunctionTable.IDLE) * perSandbox;
         client.wanted =
                 SlotRule.wanted(
                         client,
                         cost,
-                        functions.get(function, FunctionTable.IDLE) * perSandbox,
+                        idleSlots,
                         isSynthetic || cpu.hasIdle()
                                 ? 0
                                 : functions.get(function, FunctionTable.AVERAGE_START_NS));
@@ -186,12 +187,11 @@ public final class DemandBoard implements DemandView {
                                         functions.get(function, FunctionTable.TIMEOUT_NS),
                                         entry.queues()));
         final boolean hasStarts = functions.get(function, FunctionTable.KEPT_STARTING) > 0;
-        final boolean growsAtOnce =
-                cpu.hasIdle()
-                        && !entry.firstCalls.areAllOf(client)
+        final boolean waits =
+                !entry.firstCalls.areOnlyResultsOf(client)
                         && SlotRule.mostlyWaits(client, cost, hasStarts);
         final double step =
-                isSynthetic || growsAtOnce
+                isSynthetic || waits && cpu.hasIdle()
                         ? wanted
                         : nextStep(function, entry, client, cost, cores);
         final double total = Math.min(cap, step);
@@ -200,7 +200,13 @@ public final class DemandBoard implements DemandView {
             client.advised =
                     Math.min(client.advised, slotsLeft(function, entry, client, Math.round(total)));
         }
+        // Many starts at once would delay the running calls for longer than such a backlog waits.
+        final int slots = (int) Math.max(client.running, bookings(function, client)) + idleSlots;
+        if (!isSynthetic && waits && SlotRule.mayPass(client, cost, slots)) {
+            client.advised = Math.min(client.advised, (long) SlotRule.starvedStep(slots, cores));
+        }
         client.advised = Math.max(1, client.advised);
+
         if (SlotRule.isBlocked(client, cost, cpu.load())) {
             client.advised = Math.max(client.advised, 2 * client.running);
         }
@@ -235,7 +241,7 @@ public final class DemandBoard implements DemandView {
         final boolean mayBeBrief =
                 core.loads.isBrief(function)
                         || entry.gainsLittle(cost)
-                        || entry.firstCalls.areAllOf(client);
+                        || entry.firstCalls.areOnlyResultsOf(client);
         final int row = rowOf(client);
         return row != NONE && core.places.hasOwnWorker(row) && mayBeBrief
                 ? cpuOf(function).ofHosts()
@@ -275,7 +281,7 @@ public final class DemandBoard implements DemandView {
                 Math.max(
                         functions.get(function, FunctionTable.IN_FLIGHT),
                         Math.max(1, kept) * perSandbox);
-        if (entry.firstCalls.areAllOf(client)) {
+        if (entry.firstCalls.areOnlyResultsOf(client)) {
             return Math.max(paid, cores);
         }
         if (gainsLittle

@@ -43,7 +43,7 @@ final class FirstCalls {
     }
 
     /** Whether the client has results, but only of first calls, so that growth should wait. */
-    boolean areAllOf(final ClientDemand client) {
+    boolean areOnlyResultsOf(final ClientDemand client) {
         return !areOver && client.meanRunNs > 0;
     }
 

@@ -124,6 +124,14 @@ final class SlotRule {
         return cost.isKnown() && cost.runNs() < LONG_CALL_NS;
     }
 
+    /**
+     * Whether a client's slots would serve its backlog within one short run, and the backlog has
+     * not yet outlasted two.
+     */
+    static boolean mayPass(final ClientDemand client, final CallCost cost, final long slots) {
+        return isShort(cost) && client.backlog <= slots && client.backlogForNs() < 2 * cost.runNs();
+    }
+
     /** Like {@link #fastStep}, but leaves half of the cores to the running calls. */
     static double starvedStep(final int readySlots, final double cores) {
         return Math.max(cores, readySlots + Math.max(1, cores / 2));

@@ -82,7 +82,7 @@ class SlotRuleTest {
         report(0, runMs, 1);
         report(laterMs, runMs, 1);
 
-        assertEquals(awaits, firstCalls.areAllOf(client));
+        assertEquals(awaits, firstCalls.areOnlyResultsOf(client));
     }
 
     @Test
@@ -90,7 +90,7 @@ class SlotRuleTest {
         report(0, 20, 0);
         report(8, 20, 0);
 
-        assertFalse(firstCalls.areAllOf(client));
+        assertFalse(firstCalls.areOnlyResultsOf(client));
     }
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class SlotRuleTest {
         report(25, 20, 1);
         report(50, thirdMs, 1);
 
-        assertEquals(awaits, firstCalls.areAllOf(client));
+        assertEquals(awaits, firstCalls.areOnlyResultsOf(client));
     }
 
     @Test
@@ -109,7 +109,7 @@ class SlotRuleTest {
         report(8, 20, 0);
         report(16, 40, 1);
 
-        assertFalse(firstCalls.areAllOf(client));
+        assertFalse(firstCalls.areOnlyResultsOf(client));
     }
 
     @ParameterizedTest

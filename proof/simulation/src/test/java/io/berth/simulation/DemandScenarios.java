@@ -11,6 +11,7 @@ import io.berth.placement.message.VersionMessages.ChangeFunction;
 import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.HandoverStep;
+import io.berth.schemas.protocol.WorkerState;
 import io.berth.simulation.model.SimulatedCall;
 import io.berth.simulation.workload.FunctionCatalog;
 import io.berth.wire.Route;
@@ -36,6 +37,10 @@ final class DemandScenarios {
                                     "a handover for an alias's rollback",
                                     DemandScenarios::aliasRollback),
                             Map.entry("a backlog of a waiting function", DemandScenarios::waiting),
+                            Map.entry("a passing backlog", DemandScenarios::passingBacklog),
+                            Map.entry(
+                                    "an overload without bookings",
+                                    DemandScenarios::overloadWithoutBookings),
                             Map.entry("an advised function that blocks", DemandScenarios::blocks),
                             Map.entry(
                                     "advised bookings that begin to compute",
@@ -173,10 +178,19 @@ final class DemandScenarios {
             scene.worker(i).isOnFirstHost = true;
             scene.restart(scene.worker(i), scene.worker(i).schemaVersion());
         }
-        scene.pass(20 * SECOND);
+        scene.expectWithin(
+                60 * SECOND,
+                () ->
+                        scene.world.checker.state().workers().values().stream()
+                                        .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                                        .count()
+                                == 3,
+                "a restarted worker does not register");
+        scene.pass(2 * SECOND);
         scene.world.clients.get(0).ownWorker = scene.worker(0);
         scene.computes(FUNCTION, MS / 2);
         scene.keepBusy(0, FUNCTION, 40, SECOND);
+
         scene.expectAllRan();
         expect(scene.sandboxes() <= 2, "a backlog starts " + scene.sandboxes() + " sandboxes");
     }
@@ -287,8 +301,39 @@ final class DemandScenarios {
         expect(openCalls() > 35, "calls that may wait are rejected early");
     }
 
+    /** Without bookings, the order of the requests is the order of the runs. */
+    private void overloadWithoutBookings() {
+        begin(1_000);
+        scene.setTimeout(61 * SECOND);
+        keepOfferingTwiceTheCapacity(true, SECOND);
+    }
+
+    private void passingBacklog() {
+        begin(2_000);
+        scene.waits(FUNCTION, 100 * MS);
+        scene.keepBusy(0, FUNCTION, 16, 3 * SECOND);
+        final int before = scene.sandboxes();
+        for (int i = 0; i < 12; i++) {
+            scene.call(0, FUNCTION);
+        }
+        scene.pass(150 * MS);
+        expect(
+                scene.sandboxes() <= before + 4,
+                "a backlog starts " + (scene.sandboxes() - before) + " sandboxes");
+        scene.pass(SECOND);
+        scene.keepBusy(0, FUNCTION, 16, 0);
+        scene.expectWithin(
+                350 * MS, () -> scene.worker(0).runs().size() >= 30, "calls wait beside idle CPUs");
+        scene.expectAllRan();
+    }
+
     private void offerTwiceTheCapacity(final boolean mayWait, final long deadlineNs) {
         begin(1_000);
+        keepOfferingTwiceTheCapacity(mayWait, deadlineNs);
+    }
+
+    private void keepOfferingTwiceTheCapacity(final boolean mayWait, final long deadlineNs) {
+
         scene.computes(FUNCTION, 20 * MS);
         scene.deadlineNs = deadlineNs;
         scene.mayWait = mayWait;
