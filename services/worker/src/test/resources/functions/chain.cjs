@@ -1,7 +1,7 @@
 // Does what its event says, and remembers the order in which its calls end.
 "use strict";
 
-const { closeSync, openSync, writeSync } = require("node:fs");
+const { closeSync, openSync, write, writeSync } = require("node:fs");
 const { setTimeout } = require("node:timers/promises");
 
 /** @type {string[]} */
@@ -16,6 +16,8 @@ exports.handler = async (event, context) => {
   history.push(event);
   if (word === "block") Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, amount);
   if (word === "print") writeSync(1, `${event}\n`);
+  // Like pino, it writes the second line only when the first one is written.
+  if (word === "log") write(1, "first\n", () => write(1, `${event}\n`, () => {}));
   if (word === "redirect") {
     closeSync(1);
     openSync("/dev/null", "w");

@@ -121,7 +121,16 @@ class CallsAheadTest extends RealProcesses {
     @InBothRuntimes
     void shouldLogRawOutputUnderTheRequestIdOfItsCall(final FunctionRuntime runtime)
             throws IOException {
-        final String print = "print " + runtime + " ";
+        assertLoggedUnderRequestIds(runtime, "print " + runtime + " ");
+    }
+
+    @Test
+    void shouldLogTheAsynchronousWritesOfALoggerUnderTheirCall() throws IOException {
+        assertLoggedUnderRequestIds(FunctionRuntime.NODE, "log later ");
+    }
+
+    private void assertLoggedUnderRequestIds(final FunctionRuntime runtime, final String print)
+            throws IOException {
         try (Box box = start(runtime)) {
             final String[] sent =
                     IntStream.range(0, 16)

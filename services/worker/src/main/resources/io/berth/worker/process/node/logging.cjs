@@ -1,6 +1,7 @@
 // Makes the console write Lambda's log lines, as text or as JSON.
 "use strict";
 
+const fs = require("node:fs");
 const { format } = require("node:util");
 const { requestId } = require("./context.cjs");
 const { asError, detail } = require("./errors.cjs");
@@ -57,7 +58,26 @@ function makeBlocking(name) {
   Object.defineProperty(process, name, { ...property, get });
 }
 
+/** Loggers such as pino write in the background, so their lines would appear in a later call. */
+function makeWritesImmediate() {
+  const { write, writeSync } = /** @type {any} */ (fs);
+  /** @type {(fd: unknown, ...rest: any[]) => void} */
+  const immediate = (fd, ...rest) => {
+    const done = rest.at(-1);
+    if ((fd !== 1 && fd !== 2) || typeof done !== "function") return write(fd, ...rest);
+    try {
+      const written = writeSync(fd, ...rest.slice(0, -1));
+      // The logger holds its next lines until this callback, which must precede the call's result.
+      queueMicrotask(() => done(null, written, rest[0]));
+    } catch {
+      write(fd, ...rest); // Node reports the error as usual.
+    }
+  };
+  Object(fs).write = Object.defineProperties(immediate, Object.getOwnPropertyDescriptors(write));
+}
+
 function patchConsole() {
+  makeWritesImmediate();
   makeBlocking("stdout");
   makeBlocking("stderr");
   const line = isJson ? jsonLine : textLine;
