@@ -248,7 +248,12 @@ abstract class RealProcesses implements CodeSource {
     }
 
     String store(final byte[] content) throws IOException {
-        return Files.write(directory.resolve(Sha256.of(content)), content).getFileName().toString();
+        final Path file = directory.resolve(Sha256.of(content));
+        // The start of a sandbox that was just stopped may still be reading an equal file.
+        if (Files.notExists(file)) {
+            Files.write(file, content);
+        }
+        return file.getFileName().toString();
     }
 
     static byte[] zip(final Map<String, byte[]> files) throws IOException {
