@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.berth.config.ConfigurationException;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -76,5 +77,19 @@ class RelaySocketTest {
     @ValueSource(strings = {"", "berth.relay.socket=off"})
     void shouldNameNoSocketUnlessTheSettingsDo(final String line) throws IOException {
         assertNull(RelaySocket.namedIn(Files.writeString(directory.resolve("settings"), line)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"on", "False", "none", "0", "unix:///run/relay.socket"})
+    void shouldRefuseAValueThatIsNotMeantAsAPath(final String value) throws IOException {
+        final Path settings =
+                Files.writeString(directory.resolve("settings"), "berth.relay.socket=" + value);
+
+        assertEquals(
+                "berth.relay.socket="
+                        + value
+                        + " is not allowed: expected off, or the path of a socket file",
+                assertThrows(ConfigurationException.class, () -> RelaySocket.namedIn(settings))
+                        .getMessage());
     }
 }
