@@ -79,7 +79,8 @@ public final class Outcomes {
                     case DEADLINE ->
                             ": no sandbox became free in time; 'berth explain FUNCTION' shows what the"
                                     + " function's calls wait for";
-                    case NO_CAPACITY -> ": no worker has the memory for another sandbox now";
+                    case NO_CAPACITY ->
+                            ": all workers are full, drained or absent; 'berth workers list' shows which";
                     default -> "";
                 };
         return LambdaError.throttled(reason, result.retryAfterNs(), result.message() + hint);
