@@ -1,6 +1,7 @@
 package io.berth.errors;
 
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionException;
@@ -19,6 +20,9 @@ public final class Errors {
         }
         if (failure instanceof FileAlreadyExistsException) {
             return "it exists already";
+        }
+        if (failure instanceof DirectoryNotEmptyException) {
+            return failure.getMessage() + " is not empty";
         }
         final String message = failure.getMessage();
         if (message == null || message.isBlank()) {

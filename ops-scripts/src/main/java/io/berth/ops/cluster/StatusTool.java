@@ -78,7 +78,9 @@ public final class StatusTool {
                             "url",
                             local.frontEnds().url(0),
                             "running",
-                            local.frontEnds().processes().get(0).isRunning()));
+                            local.frontEnds().processes().get(0).isRunning(),
+                            "inWorker",
+                            local.frontEnds().runsInWorker()));
         }
         report.put("leader", leader.isPresent() ? leader.getAsInt() : null);
         report.put("term", views.stream().mapToLong(NodeView::term).max().orElse(-1));
@@ -181,9 +183,12 @@ public final class StatusTool {
                         : "node " + leader + " leads, term " + report.get("term"));
         out.println("clients connect to " + report.get("ingress"));
         if (report.get("frontEnd") instanceof Map<?, ?> frontEnd) {
+            final String place =
+                    (boolean) frontEnd.get("inWorker") ? " (in the process of worker-0)" : "";
+
             out.println(
                     (boolean) frontEnd.get("running")
-                            ? "front end: " + frontEnd.get("url")
+                            ? "front end: " + frontEnd.get("url") + place
                             : "the front end is not running; 'berth cluster start' starts it");
         }
         out.println();

@@ -403,6 +403,11 @@ public final class ClusterStartCommand extends ReportingCommand {
                             cluster.close();
                         })) {
             supervisor.awaitNothingToDo();
+            if (supervisor.givenUp().isEmpty() && !Thread.currentThread().isInterrupted()) {
+                // The command that has stopped the cluster may be deleting or restarting it.
+                supervisor.close();
+                cleanup.keep();
+            }
         }
         if (!supervisor.givenUp().isEmpty()) {
             throw new Failure(

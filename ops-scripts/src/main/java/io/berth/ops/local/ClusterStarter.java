@@ -123,7 +123,14 @@ public final class ClusterStarter {
         if (frontEnds.processes().isEmpty()) {
             return;
         }
-        progress.accept(missing(frontEnds.processes(), "front ends"));
+        final boolean startsWorker =
+                frontEnds.sharesAProcess()
+                        && !frontEnds.processes().get(0).isRunning()
+                        && !cluster.worker(0).isRunning();
+        progress.accept(
+                missing(frontEnds.processes(), "front ends")
+                        + (startsWorker ? ", with worker-0 in the same process" : ""));
+
         frontEnds.start(true);
     }
 

@@ -83,6 +83,11 @@ public final class LocalFrontEnds {
         return relay != null && relay.isOn();
     }
 
+    /** Whether the first front end runs in the process of worker-0 now. */
+    public boolean runsInWorker() {
+        return relay != null && relay.holdsFrontEnd();
+    }
+
     /** Returns the URL at which a front end last started, such as {@code http://127.0.0.1:9000}. */
     public String url(final int index) {
         final LocalProcess process = processes.get(index);

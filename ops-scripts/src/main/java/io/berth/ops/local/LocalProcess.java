@@ -31,6 +31,9 @@ public final class LocalProcess {
     private Duration nextWarmUp = Duration.ZERO;
     private boolean warmsUpBriefly;
 
+    /** Whether the current start ends a deliberate stop. A stop that comes later prevails. */
+    private boolean endsStop;
+
     /** Set for the worker and the front end that may share a process. */
     LocalRelay relay;
 
@@ -121,6 +124,7 @@ public final class LocalProcess {
         if (isRunning()) {
             throw new UserError(name + " is already running");
         }
+        beginStart();
         if (relay == null) {
             launch(List.of(), List.of());
         } else {
@@ -128,18 +132,34 @@ public final class LocalProcess {
         }
     }
 
+    void beginStart() {
+        endsStop = isMeantToBeDown();
+    }
+
+    /** Any earlier, a supervisor would take the stopped process for one that has crashed. */
+    private void completeStart() throws IOException {
+        if (endsStop) {
+            endsStop = false;
+            Files.deleteIfExists(downFile());
+        }
+    }
+
     /** Records that this role has started in the process of another. */
     void runsIn(final LocalProcess host) {
         child = host.child;
         try {
-            Files.deleteIfExists(downFile());
             Files.copy(host.pidFile(), pidFile(), StandardCopyOption.REPLACE_EXISTING);
+            completeStart();
+
         } catch (final IOException ex) {
             throw new Failure("cannot start " + name + ": " + ex.getMessage(), ex);
         }
     }
 
     void launch(final List<String> jvmOptions, final List<String> arguments) {
+        if (!endsStop && isMeantToBeDown()) {
+            throw new Failure(name + " was stopped during its start");
+        }
         final List<String> words = new ArrayList<>(command.with(jvmOptions));
         words.addAll(arguments);
         try {
@@ -167,7 +187,6 @@ public final class LocalProcess {
             }
             nextWarmUp = Duration.ZERO;
             warmsUpBriefly = false;
-            Files.deleteIfExists(downFile());
             final Process process = builder.start();
             child = process;
             final Optional<ProcessIdentity> started = ProcessIdentity.of(process.pid());
@@ -175,6 +194,8 @@ public final class LocalProcess {
                 throw new Failure(name + " exited immediately: " + lastLogLine());
             }
             started.get().write(pidFile());
+            completeStart();
+
         } catch (final IOException ex) {
             throw new Failure("cannot start " + name + ": " + ex.getMessage(), ex);
         }
@@ -194,6 +215,17 @@ public final class LocalProcess {
         return process == null || process.isAlive()
                 ? OptionalInt.empty()
                 : OptionalInt.of(process.exitValue());
+    }
+
+    /** Like {@link #exitCode()}, but empty if another command started this instance. */
+    OptionalInt exitCodeOf(final ProcessIdentity instance) {
+        final Process process = child;
+        if (process == null || process.pid() != instance.pid()) {
+            return OptionalInt.empty();
+        }
+        // The kernel reports a JVM as dead before its last thread has ended.
+        Await.until(AFTER_KILL, () -> instance.isAlive() || !process.isAlive());
+        return exitCode();
     }
 
     /** Returns whether the process was stopped deliberately, or is about to be. */

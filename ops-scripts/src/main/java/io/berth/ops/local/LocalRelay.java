@@ -55,12 +55,15 @@ final class LocalRelay {
         return worker.directory();
     }
 
-    private boolean holdsFrontEnd() {
+    boolean holdsFrontEnd() {
         return frontEnd.isRunning() && frontEnd.identity().equals(worker.identity());
     }
 
     /** Starts both roles in a new process. */
     void startBoth() {
+        worker.beginStart();
+        frontEnd.beginStart();
+
         worker.launch(List.of(), List.of(settings().toString()));
         frontEnd.runsIn(worker);
     }

@@ -127,9 +127,11 @@ final class SupervisedProcess {
     }
 
     private void afterEnd(final long nowNs) {
-        final int code = process.exitCode().orElse(-1);
+        final int code = process.exitCodeOf(seen).orElse(-1);
         if (process.isMeantToBeDown()) {
             state = State.DOWN;
+        } else if (process.isRunning()) {
+            return; // Another command has restarted it since this poll began.
         } else if (code == CONFIGURATION) {
             giveUp();
         } else {
@@ -175,6 +177,11 @@ final class SupervisedProcess {
         }
         endsInARow--;
         restarts++;
+        if (process.isMeantToBeDown()) {
+            // The command that stops it has looked before the new process existed.
+            process.signal(Signal.TERM);
+        }
+
         // Track the process now, so that an exit before the next poll is handled too.
         process.identity().ifPresent(started -> takeUp(started, nowNs));
     }

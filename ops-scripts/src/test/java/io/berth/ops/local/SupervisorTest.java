@@ -109,6 +109,28 @@ class SupervisorTest {
     }
 
     @Test
+    void shouldReportOnlyTheCrashOfAProcessThatAnotherCommandRestarts() {
+        supervise("exec sleep 600", PATIENT);
+        final LocalProcess other =
+                new LocalProcess(
+                        "it",
+                        options -> List.of("/bin/sh", "-c", "exec sleep 600"),
+                        directory,
+                        directory.resolve("no"));
+
+        for (int i = 0; i < 30; i++) {
+            other.stop(LIMIT);
+            other.start();
+        }
+        await(() -> supervisor.watches(process));
+        other.signal(Signal.KILL);
+        await(() -> supervisor.restarts(process) == 1);
+
+        assertEquals(1, events.size(), events::toString);
+        assertTrue(events.get(0).startsWith("it exited, restarting"), events.get(0));
+    }
+
+    @Test
     void shouldEndWhatLivesAndDoesNoWork() {
         supervise("sleep 600", SHORT);
 

@@ -26,6 +26,7 @@ public final class FrontEndRun {
     private final Consumer<String> log;
     private NodeListWatch nodes;
     private FrontEnd frontEnd;
+    private boolean hasMoved;
 
     private FrontEndRun(final Consumer<String> log) {
         this.log = log;
@@ -131,6 +132,7 @@ public final class FrontEndRun {
     public synchronized void handOver() {
         if (!hasEnded()) {
             frontEnd.handOver();
+            hasMoved = true;
             end(0);
         }
     }
@@ -142,7 +144,7 @@ public final class FrontEndRun {
         try {
             if (frontEnd != null) {
                 frontEnd.close();
-                log.accept("has ended");
+                log.accept(hasMoved ? "has moved, and left its previous process" : "has ended");
             }
             if (nodes != null) {
                 nodes.close();

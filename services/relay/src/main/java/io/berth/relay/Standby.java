@@ -82,6 +82,7 @@ public final class Standby {
 
     private void run() {
         if (!Await.until(FIRST_WAIT, PAUSE, this::askRelay)) {
+            log.accept("runs in a process of its own until a worker listens at " + socket);
             startOwn(false);
         }
         while (!exitCode.isDone()) {

@@ -123,7 +123,7 @@ class SharedProcessTest {
                         line -> {})
                 .run();
         assertNotEquals(second, awaitOneProcess());
-        berth.ok("cluster status");
+        assertHas(berth.ok("cluster status"), "(in the process of worker-0)");
 
         final ProcessIdentity killed = awaitOneProcess();
         try (Supervisor supervisor = new Supervisor(cluster, line -> {}).start()) {
@@ -139,6 +139,33 @@ class SharedProcessTest {
         berth.ok("functions create inside --handler", handlerJar() + "#Echo");
         berth.ok("invoke inside 7");
         assertHas(read(worker.logFile()), WARNING);
+    }
+
+    @Test
+    void shouldLetAnotherCommandDeleteASupervisedCluster() throws IOException {
+        berth = BERTH.with("--dir", directory.resolve("cluster"));
+        final Path log = directory.resolve("supervisor.log");
+        final Program start =
+                berth.inChild(
+                        directory,
+                        "cluster start --supervise --nodes 1 --workers 1 --event-members 0",
+                        "--warm-up",
+                        "0s",
+                        "--http",
+                        new FreePorts().next());
+        final Service supervisor = new Service(start.start(log), log);
+        services.add(supervisor);
+        supervisor.awaitLog("supervising", 1);
+        assertHas(read(log), "starting front-end-0, with worker-0 in the same process");
+
+        final LocalProcess relay = LocalCluster.open(directory.resolve("cluster")).worker(0);
+        relay.signal(Signal.KILL);
+        supervisor.awaitLog("worker-0 exited with code 137", 1);
+        eventually("the restart", relay::isRunning);
+        berth.ok("cluster stop --delete");
+
+        supervisor.awaitExit(0);
+        assertFalse(Files.exists(directory.resolve("cluster")));
     }
 
     @Test
@@ -168,6 +195,7 @@ class SharedProcessTest {
         startAsHost();
         final Service standby = service(Standby.class, frontEnd, "");
         standby.awaitLog(LISTENS, 1);
+        assertHas(read(standby.log()), "until a worker listens at");
         awaitReady();
 
         assertAlwaysReady(
@@ -176,7 +204,7 @@ class SharedProcessTest {
                     assertLacks(read(standby.log()), JOINS);
                     final Service relay = service(BerthRelay.class, worker, "");
                     standby.awaitLog(JOINS, 1);
-                    standby.awaitLog("has ended", 1);
+                    standby.awaitLog("has moved", 1);
                     awaitEcho();
                     relay.terminate();
                 });
