@@ -1,6 +1,7 @@
 package io.berth.ops.local;
 
 import io.berth.errors.Failure;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -128,7 +129,7 @@ final class SupervisedProcess {
 
     private void afterEnd(final long nowNs) {
         final int code = process.exitCodeOf(seen).orElse(-1);
-        if (process.isMeantToBeDown()) {
+        if (isUnwanted()) {
             state = State.DOWN;
         } else if (process.isRunning()) {
             return; // Another command has restarted it since this poll began.
@@ -149,6 +150,11 @@ final class SupervisedProcess {
         }
     }
 
+    /** A deletion of the cluster also removes the file that marks a deliberate stop. */
+    private boolean isUnwanted() {
+        return process.isMeantToBeDown() || !Files.isDirectory(process.directory());
+    }
+
     private void giveUp() {
         events.accept(
                 process.name()
@@ -159,7 +165,7 @@ final class SupervisedProcess {
     }
 
     private void restart(final long nowNs) {
-        if (process.isMeantToBeDown()) {
+        if (isUnwanted()) {
             state = State.DOWN;
             return;
         }

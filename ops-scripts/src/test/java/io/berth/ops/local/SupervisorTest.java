@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.concurrent.Await;
 import io.berth.testing.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -128,6 +130,19 @@ class SupervisorTest {
 
         assertEquals(1, events.size(), events::toString);
         assertTrue(events.get(0).startsWith("it exited, restarting"), events.get(0));
+    }
+
+    @Test
+    void shouldForgetAProcessWhoseDirectoryIsDeleted(@TempDir final Path elsewhere)
+            throws IOException {
+        supervise("exec sleep 600", PATIENT);
+        final ProcessHandle running = process.handle().orElseThrow();
+
+        // A rename is atomic, so the supervisor never sees half of a deletion.
+        Files.move(directory, elsewhere.resolve("gone"));
+        running.destroyForcibly();
+
+        await(() -> !supervisor.watches(process));
     }
 
     @Test

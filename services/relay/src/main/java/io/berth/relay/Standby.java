@@ -82,7 +82,7 @@ public final class Standby {
 
     private void run() {
         if (!Await.until(FIRST_WAIT, PAUSE, this::askRelay)) {
-            log.accept("runs in a process of its own until a worker listens at " + socket);
+            log.accept("runs in a process of its own until a worker opens " + socket);
             startOwn(false);
         }
         while (!exitCode.isDone()) {

@@ -195,7 +195,7 @@ class SharedProcessTest {
         startAsHost();
         final Service standby = service(Standby.class, frontEnd, "");
         standby.awaitLog(LISTENS, 1);
-        assertHas(read(standby.log()), "until a worker listens at");
+        assertHas(read(standby.log()), "until a worker opens");
         awaitReady();
 
         assertAlwaysReady(
