@@ -393,7 +393,7 @@ public final class ClusterStartCommand extends ReportingCommand {
 
     /** Supervises until all processes were stopped deliberately, or this JVM is terminated. */
     private void supervise(final LocalCluster cluster) {
-        out.println("supervising; Ctrl-C stops the cluster");
+
         final Supervisor supervisor = new Supervisor(cluster, out::println).start();
         try (Cleanup cleanup =
                 new Cleanup(
@@ -402,6 +402,8 @@ public final class ClusterStartCommand extends ReportingCommand {
                             supervisor.close();
                             cluster.close();
                         })) {
+            // From this line on, every exit is noticed, and Ctrl-C cleans up.
+            out.println("supervising; Ctrl-C stops the cluster");
             supervisor.awaitNothingToDo();
             if (supervisor.givenUp().isEmpty() && !Thread.currentThread().isInterrupted()) {
                 // The command that has stopped the cluster may be deleting or restarting it.
