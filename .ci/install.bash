@@ -7,7 +7,7 @@ declare -A package_of=(
   ['/usr/bin/python3']=python3 [node]=nodejs [npm]=npm [ruby]=ruby [mke2fs]=e2fsprogs [curl]=curl [xz]=xz-utils
   ['/usr/bin/aws']=awscli [haproxy]=haproxy [nginx]=nginx-light [wrk]=wrk [chromium]=chromium [tmux]=tmux
   [black]=black [flake8]=flake8 [mypy]=mypy [shfmt]=shfmt [shellcheck]=shellcheck [adduser]=adduser [git]=git [pgrep]=procps
-  [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip
+  [cargo]=cargo [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip
   [buildah]=buildah [skopeo]=skopeo [umoci]=umoci ['docker-registry']=docker-registry [htpasswd]=apache2-utils [openssl]=openssl
   ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils [mmdebstrap]=mmdebstrap
 )

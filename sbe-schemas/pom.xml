@@ -17,6 +17,8 @@
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><scope>test</scope></dependency>
+    <!-- The stock generator, whose codecs for other languages must read the golden vectors. -->
+    <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

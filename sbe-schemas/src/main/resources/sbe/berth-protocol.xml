@@ -427,6 +427,12 @@
     <field name="requestSlot" id="8" type="uint16" description="request slot of the client, from 0"/>
     <field name="end" id="9" type="InvocationState" description="COMPLETED, TIMED_OUT, CANCELLED or LOST"/>
   </sbe:message>
+  <sbe:message name="Undecodable" id="35" sinceVersion="5" description="The session's last message could not be read and had no effect; not numbered">
+    <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
+    <field name="templateId" id="2" type="uint16" description="template id in that message's header; 0: it had no header"/>
+    <field name="featureLevel" id="3" type="uint16" description="the newest schema version that the cluster reads"/>
+    <data name="problem" id="4" type="varString" description="what is wrong with the message, for people"/>
+  </sbe:message>
   <sbe:message name="HoldCalls" id="125" sinceVersion="2" description="The leader wants no new calls for a time; not numbered, so that who does not know it misses nothing">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
     <field name="retryAfterNs" id="2" type="int64" description="after this one call may be tried"/>
@@ -1198,7 +1204,7 @@
       <data name="name" id="14" type="varString" description="name of the tenant"/>
     </group>
   </sbe:message>
-  <sbe:message name="InvocationPage" id="107" description="Answers ListInvocations and DescribeInvocation">
+  <sbe:message name="PageOfInvocations" id="107" description="Answers ListInvocations and DescribeInvocation">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
     <field name="egressNumber" id="2" type="uint64" description="number of this message in its session and term, from 1"/>
     <field name="correlationId" id="3" type="uint64" description="chosen by the asker, returned as it is"/>
@@ -1292,7 +1298,7 @@
       <field name="perSandbox" id="9" type="uint16" description="as in SetPerSandbox"/>
     </group>
   </sbe:message>
-  <sbe:message name="InvocationBookings" id="114" sinceVersion="2" description="Before an InvocationPage: which of its invocations are bookings; not numbered, so that who does not know it misses nothing">
+  <sbe:message name="BookedInvocations" id="114" sinceVersion="2" description="Before a PageOfInvocations: which of its invocations are bookings; not numbered, so that who does not know it misses nothing">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>
     <field name="correlationId" id="2" type="uint64" description="chosen by the asker, returned as it is"/>
     <group name="bookings" id="3" dimensionType="groupOfAtMost24" description="those of the page">

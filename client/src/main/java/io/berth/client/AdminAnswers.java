@@ -8,10 +8,10 @@ import io.berth.schemas.protocol.ExplainedCallDecoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.FunctionProblemDecoder;
 import io.berth.schemas.protocol.HeldCallsPageDecoder;
-import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.KeyPageDecoder;
 import io.berth.schemas.protocol.KeysChangedDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.PageOfInvocationsDecoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SessionUseDecoder;
@@ -152,9 +152,10 @@ final class AdminAnswers {
                     workers(new WorkerPageDecoder().wrapAndApplyHeader(buffer, offset, header));
             case TenantPageDecoder.TEMPLATE_ID ->
                     tenants(new TenantPageDecoder().wrapAndApplyHeader(buffer, offset, header));
-            case InvocationPageDecoder.TEMPLATE_ID ->
+            case PageOfInvocationsDecoder.TEMPLATE_ID ->
                     invocations(
-                            new InvocationPageDecoder().wrapAndApplyHeader(buffer, offset, header));
+                            new PageOfInvocationsDecoder()
+                                    .wrapAndApplyHeader(buffer, offset, header));
             case HeldCallsPageDecoder.TEMPLATE_ID ->
                     heldCalls(
                             new HeldCallsPageDecoder().wrapAndApplyHeader(buffer, offset, header));
@@ -253,11 +254,11 @@ final class AdminAnswers {
         return new Page<>(items, nextCursor, reason);
     }
 
-    private Page<InvocationInfo> invocations(final InvocationPageDecoder page) {
+    private Page<InvocationInfo> invocations(final PageOfInvocationsDecoder page) {
         final long nextCursor = page.nextCursor();
         final RejectReason reason = page.reason();
         final List<InvocationInfo> items = new ArrayList<>();
-        for (final InvocationPageDecoder.InvocationsDecoder item : page.invocations()) {
+        for (final PageOfInvocationsDecoder.InvocationsDecoder item : page.invocations()) {
             items.add(InvocationInfo.of(item, prefaces.invocations.get(item.invocationId())));
         }
         return new Page<>(items, nextCursor, reason);

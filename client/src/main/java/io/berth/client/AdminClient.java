@@ -22,13 +22,13 @@ import io.berth.schemas.protocol.ForgetWorkerEncoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
 import io.berth.schemas.protocol.HeldCallsPageDecoder;
 import io.berth.schemas.protocol.InitialiseCellEncoder;
-import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.ListFunctionsEncoder;
 import io.berth.schemas.protocol.ListHeldCallsEncoder;
 import io.berth.schemas.protocol.ListInvocationsEncoder;
 import io.berth.schemas.protocol.ListTenantsEncoder;
 import io.berth.schemas.protocol.ListWorkersEncoder;
 import io.berth.schemas.protocol.MarkDigestEncoder;
+import io.berth.schemas.protocol.PageOfInvocationsDecoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
 import io.berth.schemas.protocol.QueryStatusEncoder;
 import io.berth.schemas.protocol.RaiseCellEpochEncoder;
@@ -428,7 +428,7 @@ public final class AdminClient implements AutoCloseable {
         return questions.pages(
                 "list invocations",
                 cursor -> questions.begin(new ListInvocationsEncoder()).cursor(cursor),
-                InvocationPageDecoder.TEMPLATE_ID);
+                PageOfInvocationsDecoder.TEMPLATE_ID);
     }
 
     /** Returns the clients that are holding calls; the list is empty below feature level 2. */
@@ -448,7 +448,7 @@ public final class AdminClient implements AutoCloseable {
         final DescribeInvocationEncoder message = questions.begin(new DescribeInvocationEncoder());
         message.invocationId(invocationId);
         final AdminAnswers.Page<InvocationInfo> page =
-                questions.info(what, message, InvocationPageDecoder.TEMPLATE_ID);
+                questions.info(what, message, PageOfInvocationsDecoder.TEMPLATE_ID);
         if (page.reason() == RejectReason.NOT_INITIALISED) {
             throw new AdminException(what + ": refused, " + page.reason());
         }

@@ -1,8 +1,8 @@
 package io.berth.client;
 
+import io.berth.schemas.protocol.BookedInvocationsDecoder;
 import io.berth.schemas.protocol.CellBookingsDecoder;
 import io.berth.schemas.protocol.FunctionBookingsDecoder;
-import io.berth.schemas.protocol.InvocationBookingsDecoder;
 import io.berth.schemas.protocol.LeasePolicyDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.wire.RecordFields;
@@ -60,9 +60,9 @@ final class AdminPrefaces {
                     message.functions().forEach(this::take);
                 }
             }
-            case InvocationBookingsDecoder.TEMPLATE_ID -> {
-                final InvocationBookingsDecoder message =
-                        new InvocationBookingsDecoder().wrapAndApplyHeader(buffer, offset, header);
+            case BookedInvocationsDecoder.TEMPLATE_ID -> {
+                final BookedInvocationsDecoder message =
+                        new BookedInvocationsDecoder().wrapAndApplyHeader(buffer, offset, header);
                 if (message.correlationId() == correlationId) {
                     message.bookings().forEach(this::take);
                 }
@@ -85,7 +85,7 @@ final class AdminPrefaces {
         perSandbox.put(one.functionId(), one.perSandbox());
     }
 
-    private void take(final InvocationBookingsDecoder.BookingsDecoder one) {
+    private void take(final BookedInvocationsDecoder.BookingsDecoder one) {
         invocations.put(one.invocationId(), RecordFields.read(InvocationInfo.Booking.class, one));
     }
 }

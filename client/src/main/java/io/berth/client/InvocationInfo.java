@@ -1,8 +1,8 @@
 package io.berth.client;
 
 import io.berth.schemas.protocol.BooleanType;
-import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.PageOfInvocationsDecoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 
@@ -100,7 +100,7 @@ public record InvocationInfo(
     }
 
     static InvocationInfo of(
-            final InvocationPageDecoder.InvocationsDecoder item, final Booking booking) {
+            final PageOfInvocationsDecoder.InvocationsDecoder item, final Booking booking) {
         // Variable-length fields must be read in the order of the message.
         final String tenant = item.tenant();
         final String function = item.functionName();

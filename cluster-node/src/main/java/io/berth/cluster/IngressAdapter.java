@@ -77,8 +77,9 @@ public final class IngressAdapter {
      * machine propagate.
      *
      * @param principalHash the hash of the session's principal, or 0 if it has none.
+     * @return whether the message could be decoded.
      */
-    public void onMessage(
+    public boolean onMessage(
             final long timestampNs,
             final long sessionId,
             final long principalHash,
@@ -100,6 +101,7 @@ public final class IngressAdapter {
             faults.onUndecodable();
             commands.undecodable(timestampNs, sessionId, entry.templateId);
         }
+        return accepted;
     }
 
     /** Skips a message (rule 32). An Invoke is still decoded, to identify the request. */

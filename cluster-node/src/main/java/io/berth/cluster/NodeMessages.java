@@ -4,9 +4,11 @@ import io.berth.placement.message.OperatorMessages.AdminResult;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ExplainDecoder;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SetFeatureLevelDecoder;
+import io.berth.schemas.protocol.UndecodableEncoder;
 import io.berth.schemas.protocol.WorkerKeysDecoder;
 import io.berth.wire.StructureCheck;
 import org.agrona.DirectBuffer;
@@ -64,6 +66,58 @@ final class NodeMessages {
             setLevel(sessionId, set.correlationId(), set.featureLevel());
         }
         return templateId;
+    }
+
+    /** Tells a peer why its message was undecodable, if its schema has a message for that. */
+    void explain(
+            final long sessionId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final int level) {
+        final boolean hasHeader = length >= MessageHeaderDecoder.ENCODED_LENGTH;
+        final int version = hasHeader ? header.wrap(buffer, offset).version() : 0;
+        final int templateId = hasHeader ? header.templateId() : 0;
+        final int code = structure.check(buffer, offset, length, level);
+        final boolean isOfStockCodec =
+                version >= UndecodableEncoder.SCHEMA_VERSION
+                        && header.schemaId() == UndecodableEncoder.SCHEMA_ID;
+        if (isOfStockCodec || publisher.reads(sessionId, UndecodableEncoder.SCHEMA_VERSION)) {
+            publisher.tell(
+                    sessionId,
+                    out ->
+                            new UndecodableEncoder()
+                                    .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder())
+                                    .templateId(templateId)
+                                    .featureLevel(level)
+                                    .problem(problem(code, version, level))
+                                    .limit());
+        }
+    }
+
+    /** Explains a message that a key's rights could not be checked for. */
+    void explainIfMalformed(
+            final long sessionId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final int level) {
+        if (structure.check(buffer, offset, length, level) != StructureCheck.OK) {
+            explain(sessionId, buffer, offset, length, level);
+        }
+    }
+
+    private static String problem(final int code, final int version, final int level) {
+        if (code == StructureCheck.OK) {
+            return "a value is out of range or needs a higher feature level, or the message is not a request";
+        }
+        return code == StructureCheck.BAD_VERSION && version > level
+                ? "the message has the layout of schema version "
+                        + version
+                        + ", but the cluster is at feature level "
+                        + level
+                        + ": upgrade the cluster and raise its level, or use older schemas"
+                : "the message is malformed: " + StructureCheck.describe(code);
     }
 
     private void setLevel(final long sessionId, final long correlationId, final int level) {

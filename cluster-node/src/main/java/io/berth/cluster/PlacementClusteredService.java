@@ -230,6 +230,9 @@ public final class PlacementClusteredService implements ClusteredService {
                 if (isChange) {
                     pulses.onChange(cluster.logPosition());
                 }
+            } else {
+                nodeMessages.explainIfMalformed(
+                        sessionId, buffer, offset, length, heart.featureLevel());
             }
             settle();
         } catch (final Throwable failure) {
@@ -254,13 +257,10 @@ public final class PlacementClusteredService implements ClusteredService {
                         ? SetStoragePolicyDecoder.TEMPLATE_ID
                         : nodeMessages.take(sessionId, buffer, offset, length);
         if (templateId == 0) {
-            ingress.onMessage(
-                    timestamp,
-                    sessionId,
-                    access.rightsOf(sessionId).hash(),
-                    buffer,
-                    offset,
-                    length);
+            final long principal = access.rightsOf(sessionId).hash();
+            if (!ingress.onMessage(timestamp, sessionId, principal, buffer, offset, length)) {
+                nodeMessages.explain(sessionId, buffer, offset, length, heart.featureLevel());
+            }
         } else if (heart.featureLevel() == FeatureLevel.FIRST) {
             heart.commands().undecodable(timestamp, sessionId, templateId);
         } else {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.schemas.protocol.FunctionPageEncoder;
-import io.berth.schemas.protocol.InvocationPageEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.schemas.protocol.PageOfInvocationsEncoder;
 import io.berth.schemas.protocol.TenantPageEncoder;
 import io.berth.schemas.protocol.WorkerPageEncoder;
 import org.junit.jupiter.api.Test;
@@ -31,14 +31,14 @@ class PageBytesTest {
                         + Operators.TENANT_QUOTA_BYTES
                         + Operators.TENANT_ISOLATION_BYTES);
         assertEquals(
-                InvocationPageEncoder.InvocationsEncoder.sbeBlockLength() + 3 * TEXT_HEADER,
+                PageOfInvocationsEncoder.InvocationsEncoder.sbeBlockLength() + 3 * TEXT_HEADER,
                 InvocationQueries.INVOCATION_FIXED_BYTES);
         final int longestBlock =
                 Math.max(
                         Math.max(FunctionPageEncoder.BLOCK_LENGTH, WorkerPageEncoder.BLOCK_LENGTH),
                         Math.max(
                                 TenantPageEncoder.BLOCK_LENGTH,
-                                InvocationPageEncoder.BLOCK_LENGTH));
+                                PageOfInvocationsEncoder.BLOCK_LENGTH));
         assertTrue(
                 Operators.PAGE_FIXED_BYTES
                         >= MessageHeaderEncoder.ENCODED_LENGTH

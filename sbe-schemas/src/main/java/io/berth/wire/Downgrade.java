@@ -57,12 +57,9 @@ public final class Downgrade {
         from = StructureCheck.HEADER_LENGTH;
         to = from;
         copy(structure.layout(templateId, written), older);
-        int lowest = version;
-        while (lowest > 1 && older.isSameAs(structure.layout(templateId, lowest - 1))) {
-            lowest--;
-        }
+
         message.putShort(BLOCK_LENGTH_OFFSET, (short) older.blockLength(), ByteOrder.LITTLE_ENDIAN);
-        setVersion(message, lowest);
+        setVersion(message, structure.lowestVersion(templateId, version));
         return to;
     }
 

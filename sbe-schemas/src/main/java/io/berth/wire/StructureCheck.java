@@ -99,6 +99,38 @@ public final class StructureCheck {
         if (version < 1 || version > upToVersion || version > newestVersion) {
             return BAD_VERSION;
         }
+        return checkBody(buffer, offset, length, version);
+    }
+
+    /**
+     * Returns the lowest schema version in which a message has its layout, or 0 if it is malformed.
+     * Stock codecs write their schema's version into every header, so a later version than the
+     * newest is accepted if the message has not changed since.
+     */
+    public int lowestVersion(final DirectBuffer buffer, final int offset, final int length) {
+        final int code = check(buffer, offset, length);
+        final boolean isLater =
+                code == BAD_VERSION && uint16(buffer, offset + VERSION_OFFSET) > newestVersion;
+        if (isLater ? checkBody(buffer, offset, length, newestVersion) != OK : code != OK) {
+            return 0;
+        }
+        return lowestVersion(
+                uint16(buffer, offset + TEMPLATE_ID_OFFSET),
+                Math.min(newestVersion, uint16(buffer, offset + VERSION_OFFSET)));
+    }
+
+    /** Returns the lowest schema version in which a template has the layout of this version. */
+    int lowestVersion(final int templateId, final int version) {
+        final BlockLayout layout = layout(templateId, version);
+        int lowest = version;
+        while (lowest > 1 && layout.isSameAs(layout(templateId, lowest - 1))) {
+            lowest--;
+        }
+        return lowest;
+    }
+
+    private int checkBody(
+            final DirectBuffer buffer, final int offset, final int length, final int version) {
         final BlockLayout layout =
                 schema.layoutByTemplate(version).get(uint16(buffer, offset + TEMPLATE_ID_OFFSET));
         if (layout == null) {

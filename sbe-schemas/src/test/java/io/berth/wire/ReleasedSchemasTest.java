@@ -24,9 +24,19 @@ class ReleasedSchemasTest {
             assertEquals(
                     List.of(),
                     SchemaComparison.incompatibleChanges(
-                            read("/released/" + commit + "/" + file), read("/sbe/" + file)),
+                            renamed(read("/released/" + commit + "/" + file)),
+                            read("/sbe/" + file)),
                     file + " is not compatible with version " + release);
         }
+    }
+
+    /**
+     * These names changed no byte. SBE's Go output does not compile for a group in a message whose
+     * name begins with I.
+     */
+    private static String renamed(final String schema) {
+        return schema.replace("InvocationPage", "PageOfInvocations")
+                .replace("InvocationBookings", "BookedInvocations");
     }
 
     private static String read(final String resource) throws IOException {

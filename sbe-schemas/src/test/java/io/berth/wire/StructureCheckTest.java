@@ -252,4 +252,18 @@ class StructureCheckTest {
     private String seedText() {
         return "seed " + seed;
     }
+
+    @ParameterizedTest
+    @MethodSource("everyMessage")
+    void shouldFindTheLowestVersionOfAMessageFromALaterSchema(final Case any) {
+        final int length =
+                any.codec().encode(any.message, MessageValues.random(any.message, random), buffer);
+        final int lowest = any.check().lowestVersion(buffer, 0, length);
+
+        Downgrade.setVersion(buffer, 1_000);
+        assertEquals(lowest, any.check().lowestVersion(buffer, 0, length));
+        assertEquals(0, any.check().lowestVersion(buffer, 0, length - 1));
+        Downgrade.setVersion(buffer, lowest);
+        assertEquals(StructureCheck.OK, any.check().check(buffer, 0, length), this::seedText);
+    }
 }

@@ -43,6 +43,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private final SessionConnectRequestDecoder request = new SessionConnectRequestDecoder();
     private final LoginWindow workerLogins = new LoginWindow();
     private final LoginWindow otherLogins = new LoginWindow();
+    private final HeaderVersions versions = new HeaderVersions();
     private LoginWindow window;
     private ControlledFragmentHandler consensus;
     private Image requester;
@@ -95,6 +96,12 @@ public final class IngressGuard implements ControlledFragmentHandler {
         final Image image = (Image) frame.context();
         if (length < SESSION_ID + Long.BYTES || !passes(buffer, offset, length, image)) {
             return Action.CONTINUE;
+        }
+        if (header.wrap(buffer, offset).templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID) {
+            versions.lower(
+                    buffer,
+                    offset + AeronCluster.SESSION_HEADER_LENGTH,
+                    length - AeronCluster.SESSION_HEADER_LENGTH);
         }
         // A request that must wait stays in its sender's stream, where it costs the leader nothing.
         final boolean waits =

@@ -8,8 +8,8 @@ import io.berth.placement.state.StateDigest;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.FunctionPageEncoder;
 import io.berth.schemas.protocol.HeldCallsPageEncoder;
-import io.berth.schemas.protocol.InvocationPageEncoder;
 import io.berth.schemas.protocol.InvocationState;
+import io.berth.schemas.protocol.PageOfInvocationsEncoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxKind;
@@ -409,13 +409,14 @@ public final class OperatorPages {
 
         @Override
         int write(final MutableDirectBuffer buffer) {
-            final InvocationPageEncoder page =
-                    new InvocationPageEncoder()
+            final PageOfInvocationsEncoder page =
+                    new PageOfInvocationsEncoder()
                             .wrapAndApplyHeader(buffer, 0, header)
                             .correlationId(correlationId)
                             .nextCursor(nextCursor)
                             .reason(reason);
-            final InvocationPageEncoder.InvocationsEncoder to = page.invocationsCount(items.size());
+            final PageOfInvocationsEncoder.InvocationsEncoder to =
+                    page.invocationsCount(items.size());
             for (final InvocationDescription one : items) {
                 to.next()
                         .invocationId(one.invocationId())

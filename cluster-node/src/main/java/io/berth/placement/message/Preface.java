@@ -1,10 +1,10 @@
 package io.berth.placement.message;
 
 import io.berth.placement.state.StateDigest;
+import io.berth.schemas.protocol.BookedInvocationsEncoder;
 import io.berth.schemas.protocol.BookingMode;
 import io.berth.schemas.protocol.CellBookingsEncoder;
 import io.berth.schemas.protocol.FunctionBookingsEncoder;
-import io.berth.schemas.protocol.InvocationBookingsEncoder;
 import io.berth.schemas.protocol.LeasePolicyEncoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.wire.RecordFields;
@@ -89,11 +89,11 @@ public interface Preface {
 
         @Override
         public int write(final MutableDirectBuffer buffer, final long correlationId) {
-            final InvocationBookingsEncoder message =
-                    new InvocationBookingsEncoder()
+            final BookedInvocationsEncoder message =
+                    new BookedInvocationsEncoder()
                             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                             .correlationId(correlationId);
-            final InvocationBookingsEncoder.BookingsEncoder to =
+            final BookedInvocationsEncoder.BookingsEncoder to =
                     message.bookingsCount(bookings.size());
             bookings.forEach(one -> RecordFields.write(one, to.next()));
             return message.encodedLength();

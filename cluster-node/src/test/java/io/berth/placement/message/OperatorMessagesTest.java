@@ -11,10 +11,10 @@ import io.berth.placement.message.OperatorPages.TenantDescription;
 import io.berth.placement.message.OperatorPages.TenantPage;
 import io.berth.placement.state.PolicySettings;
 import io.berth.schemas.protocol.BooleanType;
-import io.berth.schemas.protocol.InvocationPageDecoder;
 import io.berth.schemas.protocol.InvocationState;
 import io.berth.schemas.protocol.KeepAlivePolicy;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
+import io.berth.schemas.protocol.PageOfInvocationsDecoder;
 import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.PlacementPolicy;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
@@ -87,11 +87,11 @@ class OperatorMessagesTest {
                         true,
                         PlacementKind.COLD);
         encode(InvocationPage.class, 0L, 9L, RejectReason.NONE, List.of(sent), 12L);
-        final InvocationPageDecoder page =
-                new InvocationPageDecoder()
+        final PageOfInvocationsDecoder page =
+                new PageOfInvocationsDecoder()
                         .wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
         assertEquals(12, page.nextCursor());
-        final InvocationPageDecoder.InvocationsDecoder one = page.invocations().next();
+        final PageOfInvocationsDecoder.InvocationsDecoder one = page.invocations().next();
         final String tenant = one.tenant();
         final String function = one.functionName();
         assertEquals(

@@ -59,7 +59,7 @@ final class Seeds {
         "StatusReply",
         "DigestMark",
         "TenantPage",
-        "InvocationPage",
+        "PageOfInvocations",
         "PolicyReply",
         "CellEpochReply"
     };

@@ -38,7 +38,7 @@ final class CallerMessages {
             final int offset,
             final int length,
             final byte[] lent) {
-        switch (structure.templateOf(buffer, offset, length)) {
+        switch (templateOf(buffer, offset, length)) {
             case RunDecoder.TEMPLATE_ID -> {
                 input.wrap(run.wrapAndApplyHeader(buffer, offset, header));
                 admission.onRun(nowNs, replyTo, run, input);
@@ -46,8 +46,7 @@ final class CallerMessages {
             case OpenRunDecoder.TEMPLATE_ID -> {
                 open.wrapAndApplyHeader(buffer, offset, header);
                 final int inner = open.limit() + OpenRunDecoder.runHeaderLength();
-                if (structure.templateOf(buffer, inner, open.runLength())
-                        != RunDecoder.TEMPLATE_ID) {
+                if (templateOf(buffer, inner, open.runLength()) != RunDecoder.TEMPLATE_ID) {
                     return false;
                 }
                 input.wrap(run.wrapAndApplyHeader(buffer, inner, header)).open = open;
@@ -72,5 +71,16 @@ final class CallerMessages {
             }
         }
         return true;
+    }
+
+    /**
+     * Returns -1 for a malformed message. The caller's codecs may come from a later release's
+     * schema.
+     */
+    private int templateOf(final DirectBuffer buffer, final int offset, final int length) {
+        final int template = structure.templateOf(buffer, offset, length);
+        return template < 0 && structure.lowestVersion(buffer, offset, length) > 0
+                ? header.wrap(buffer, offset).templateId()
+                : template;
     }
 }
