@@ -24,6 +24,7 @@ import org.agrona.concurrent.SystemNanoClock;
 final class AdminLink implements AdminChannel {
     private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long LONGEST_RESEND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STARTING_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long SETTLED_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int LONGEST_ACCESS_KEY = 128;
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -101,6 +102,14 @@ final class AdminLink implements AdminChannel {
             }
             lastPollNs = nowNs;
             int work = link.poll(nowNs);
+            if (answer instanceof AdminReply reply
+                    && reply.reason() == RejectReason.NOT_INITIALISED
+                    && nowNs - startNs < timeoutNs - RESEND_NS) {
+                // A new cluster's leader is about to initialise it.
+                answer = null;
+                copiesSent = 0;
+                sendAtNs = nowNs + STARTING_NS;
+            }
             if (answer == null && link.isConnected()) {
                 if ((resend || nowNs - sendAtNs >= 0)
                         && offerAccessKey()

@@ -1,6 +1,7 @@
 package io.berth.client;
 
 import io.berth.client.protocol.CallOutcome;
+import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
@@ -12,11 +13,7 @@ import io.berth.transport.DutyCycle;
 import io.berth.wire.PayloadLimits;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -29,9 +26,10 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  * I/O, and receives calls through a lock-free queue. Every future completes normally with an {@link
  * InvocationResult}, exactly once. Cancelling a future cancels the call; {@link
  * InvocationFuture#requestCancel} also cancels it but still reports the outcome. Callbacks chained
- * to a future run on the client's thread and must be short.
+ * to a future run on the client's thread. They must be short, and {@linkplain InvocationFuture
+ * cannot wait for another call}.
  */
-public final class BerthClient implements AutoCloseable {
+public final class BerthClient implements FunctionCaller, AutoCloseable {
     private static final int QUEUE_CAPACITY = 64 * 1024;
 
     /**
@@ -44,7 +42,7 @@ public final class BerthClient implements AutoCloseable {
     private static final int UNKNOWN = -1;
 
     /** How long to spin before blocking: enough for a booked call of a fast, nearby function. */
-    private static final long SPIN_NS = 150_000;
+    static final long SPIN_NS = 150_000;
 
     private static final byte[] NOTHING = new byte[0];
     private static final int MAX_PAYLOAD = ClientProtocol.MAX_PAYLOAD_LENGTH;
@@ -62,6 +60,10 @@ public final class BerthClient implements AutoCloseable {
     private final DutyCycle cycle;
     private final boolean isLocal;
     private final Thread thread;
+
+    /** The newest of the calls that the protocol has taken and not finished. */
+    private PendingCall newest;
+
     private volatile boolean closing;
     private volatile boolean ready;
     private volatile boolean isLeaderSilent;
@@ -92,7 +94,8 @@ public final class BerthClient implements AutoCloseable {
         return berth;
     }
 
-    /** Calls {@code tenant/function} with the default options. */
+    /** Calls a function with the default options. */
+    @Override
     public InvocationFuture invoke(final String function, final byte[] payload) {
         return invoke(function, payload, InvokeOptions.defaults());
     }
@@ -100,10 +103,11 @@ public final class BerthClient implements AutoCloseable {
     /**
      * Calls a function.
      *
-     * @param function {@code tenant/function}.
+     * @param function {@code tenant/function}, or only the name if the tenant is {@code default}.
      * @param payload at most 6,291,556 bytes, or the cluster's limit if that is lower. It must not
      *     change until the future is complete.
      */
+    @Override
     public InvocationFuture invoke(
             final String function, final byte[] payload, final InvokeOptions options) {
         return invoke(function, PayloadSource.of(payload), options);
@@ -172,21 +176,25 @@ public final class BerthClient implements AutoCloseable {
         final int slash = function.indexOf('/');
         if (slash < 1 || slash == function.length() - 1) {
             throw new IllegalArgumentException(
-                    "function must be <tenant>/<function>, not '" + function + "'");
+                    "function must be <function> or <tenant>/<function>, not '" + function + "'");
         }
         if (length > MAX_PAYLOAD) {
             final Rejection rejection = new Rejection().tooLarge(length, MAX_PAYLOAD);
-            call.complete(InvocationResult.notRun(function, rejection.reason(), rejection));
+            call.complete(
+                    InvocationResult.local(
+                            ClientEnd.NOT_RUN, rejection.reason(), function, rejection, ""));
             return call;
         }
         entering.incrementAndGet();
         try {
             if (closing) {
-                call.end(EndReason.CLIENT_CLOSED);
+                call.refuse();
             } else if (handOver.offer(call)) {
                 cycle.wake();
             } else {
-                call.end(EndReason.CLIENT_QUEUE_FULL);
+                call.end(
+                        EndReason.CLIENT_QUEUE_FULL,
+                        "the client's thread is " + QUEUE_CAPACITY + " calls behind");
             }
         } finally {
             entering.decrementAndGet();
@@ -236,7 +244,7 @@ public final class BerthClient implements AutoCloseable {
     public void close() {
         closing = true;
         cycle.wake();
-        if (Thread.currentThread() == thread || cycle.isInTurn()) {
+        if (isOwnThread()) {
             return;
         }
         boolean interrupted = false;
@@ -264,7 +272,9 @@ public final class BerthClient implements AutoCloseable {
     private void run() {
         try {
             cycle.run(new Turns());
-        } catch (final RuntimeException ex) {
+        } catch (final RuntimeException | Error ex) {
+            client.onFailure(ex.toString().lines().findFirst().orElse(""));
+            closing = true;
             errorHandler.onError(ex);
         } finally {
             closing = true;
@@ -272,10 +282,59 @@ public final class BerthClient implements AutoCloseable {
             try {
                 client.close();
             } finally {
+                abandonTaken();
                 refuseLate();
                 ended.countDown();
             }
         }
+    }
+
+    /** Completes the calls that a protocol which failed in the middle of a step has lost. */
+    private void abandonTaken() {
+        while (newest != null) {
+            final PendingCall call = newest;
+            unlist(call);
+            call.complete(
+                    InvocationResult.local(
+                            ClientEnd.UNKNOWN,
+                            EndReason.CLIENT_CLOSED,
+                            call.function,
+                            new Rejection(),
+                            client.failure()));
+        }
+    }
+
+    private void list(final PendingCall call) {
+        call.older = newest;
+        if (newest != null) {
+            newest.newer = call;
+        }
+        newest = call;
+    }
+
+    private void unlist(final PendingCall call) {
+        if (call.older != null) {
+            call.older.newer = call.newer;
+        }
+        if (call.newer != null) {
+            call.newer.older = call.older;
+        } else if (newest == call) {
+            newest = call.older;
+        }
+        call.older = null;
+        call.newer = null;
+    }
+
+    String failure() {
+        return client.failure();
+    }
+
+    void spinFor(final PendingCall call) {
+        spin.until(call::isDone);
+    }
+
+    boolean isOwnThread() {
+        return Thread.currentThread() == thread || cycle.isInTurn();
     }
 
     /** Clears an interrupt left by a callback, which would close the sockets on the next send. */
@@ -299,17 +358,19 @@ public final class BerthClient implements AutoCloseable {
             if (call.callId > 0) {
                 client.cancel(call.callId);
             } else {
-                call.end(EndReason.CANCELLED); // no request has been sent yet
+                call.end(EndReason.CANCELLED, ""); // no request has been sent yet
             }
             return;
         }
+        list(call);
         try {
             call.options.applyTo(request.reset().wantsStream(call.stream != null));
             request.functionHandle(handleOf(call.function)).intendedStartNs(call.startedNs);
             final long callId = client.invoke(request, call);
             call.callId = callId;
         } catch (final IllegalArgumentException ex) {
-            call.end(EndReason.INVALID_ARGUMENT);
+            unlist(call);
+            call.end(EndReason.INVALID_ARGUMENT, String.valueOf(ex.getMessage()));
         }
     }
 
@@ -332,7 +393,7 @@ public final class BerthClient implements AutoCloseable {
         return handle;
     }
 
-    private void requestCancel(final PendingCall call) {
+    void requestCancel(final PendingCall call) {
         entering.incrementAndGet();
         try {
             if (!closing) {
@@ -379,12 +440,14 @@ public final class BerthClient implements AutoCloseable {
         }
     }
 
-    private static final class Listener implements CallListener {
+    private final class Listener implements CallListener {
         @Override
         public void onCallEnded(final CallOutcome outcome) {
             final PendingCall call = (PendingCall) outcome.attachment();
+            final InvocationResult result = InvocationResult.of(outcome, call.function);
+            unlist(call);
             call.invocationId(outcome.invocationId());
-            call.complete(InvocationResult.of(outcome, call.function));
+            call.complete(result);
             clearInterrupt();
         }
 
@@ -413,119 +476,6 @@ public final class BerthClient implements AutoCloseable {
         public void onInvocationKnown(
                 final long callId, final PayloadSource attachment, final long invocationId) {
             ((PendingCall) attachment).invocationId(invocationId);
-        }
-    }
-
-    /** A call in progress, which is also the future that its caller holds. */
-    private static final class PendingCall extends InvocationFuture implements PayloadSource {
-        private final BerthClient owner;
-        private final String function;
-        private final PayloadSource payload;
-        private final InvokeOptions options;
-        private final long startedNs;
-        private volatile boolean cancelAsked;
-
-        /** Accessed only by the client's thread. */
-        private long callId;
-
-        /**
-         * The result stream, set before the call is enqueued; null if the result is not streamed.
-         */
-        private ResultStream stream;
-
-        PendingCall(
-                final BerthClient owner,
-                final String function,
-                final PayloadSource payload,
-                final InvokeOptions options) {
-            this.owner = owner;
-            this.function = function;
-            this.payload = payload;
-            this.options = options;
-            startedNs =
-                    options.intendedStartNs() == InvokeRequest.NOT_SCHEDULED
-                            ? System.nanoTime()
-                            : options.intendedStartNs();
-        }
-
-        void refuse() {
-            if (!isDone()) {
-                end(EndReason.CLIENT_CLOSED);
-            }
-        }
-
-        void end(final EndReason reason) {
-            complete(InvocationResult.notRun(function, reason, new Rejection()));
-        }
-
-        @Override
-        public InvocationResult join() {
-            spin();
-            return super.join();
-        }
-
-        @Override
-        public InvocationResult get() throws InterruptedException, ExecutionException {
-            spin();
-            return super.get();
-        }
-
-        @Override
-        public InvocationResult get(final long timeout, final TimeUnit unit)
-                throws InterruptedException, ExecutionException, TimeoutException {
-            if (unit.toNanos(timeout) > SPIN_NS) {
-                spin();
-            }
-            return super.get(timeout, unit);
-        }
-
-        private void spin() {
-            if (!isDone()) {
-                owner.spin.until(this::isDone);
-            }
-        }
-
-        @Override
-        public void requestCancel() {
-            if (!isDone() && !cancelAsked) {
-                cancelAsked = true;
-                owner.requestCancel(this);
-            }
-        }
-
-        @Override
-        public boolean cancel(final boolean mayInterruptIfRunning) {
-            final boolean cancelled = completeExceptionally(new CancellationException());
-            if (cancelled && !cancelAsked) {
-                cancelAsked = true;
-                owner.requestCancel(this);
-            }
-            return cancelled || isCancelled();
-        }
-
-        @Override
-        public DirectBuffer payloadBuffer() {
-            return payload.payloadBuffer();
-        }
-
-        @Override
-        public int payloadOffset() {
-            return payload.payloadOffset();
-        }
-
-        @Override
-        public int payloadLength() {
-            return payload.payloadLength();
-        }
-
-        @Override
-        public int payloadAvailable() {
-            return payload.payloadAvailable();
-        }
-
-        @Override
-        public boolean isAbandoned() {
-            return payload.isAbandoned();
         }
     }
 }

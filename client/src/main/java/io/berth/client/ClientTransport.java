@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientOutput;
 import io.berth.client.protocol.ClientProtocol;
+import io.berth.client.protocol.EndReason;
 import io.berth.client.protocol.InvokeRequest;
 import io.berth.client.protocol.Placement;
 import io.berth.client.transport.BalancerSession;
@@ -34,6 +35,9 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     private LocalWorker.Link local;
 
     private MessagePipe.Reader fromLocal;
+
+    /** Why the client has stopped by itself, or "". */
+    volatile String failure = "";
 
     /** Whether the media driver has been given a message since it was last woken. */
     boolean hasOffered;
@@ -76,6 +80,7 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
                 pair,
                 (buffer, offset, length, header) ->
                         protocol.onWorkerMessage(turn.nanoTime(), buffer, offset, length),
+                ctx.errorHandler(),
                 ctx.maxWorkerConnections(),
                 ctx.workerIdleCloseNs());
     }
@@ -229,6 +234,35 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     @Override
     public boolean isAbandoned(final Object attachment) {
         return ((PayloadSource) attachment).isAbandoned();
+    }
+
+    @Override
+    public String problemWith(final Placement placement) {
+        return !ctx.namesProblems() || runs.isLocal(placement)
+                ? ""
+                : connections.problemWith(turn.nanoTime(), placement.endpoint);
+    }
+
+    @Override
+    public String problemBehind(final EndReason reason) {
+        if (!ctx.namesProblems()) {
+            return "";
+        }
+        return switch (reason) {
+            case CLIENT_CLOSED -> failure;
+            case CLIENT_QUEUE_FULL ->
+                    "this client has too many waiting calls; see ClientSettings.maxQueuedCalls";
+            case UNAVAILABLE ->
+                    balancer.isConnected() ? "no leader responded in time" : noSession();
+            default -> "";
+        };
+    }
+
+    private String noSession() {
+        final String cause = balancer.lastFailure().lines().findFirst().orElse("");
+        return "the client had no session with the nodes at "
+                + ctx.ingressEndpoints()
+                + (cause.isEmpty() ? "" : ": " + cause);
     }
 
     @Override

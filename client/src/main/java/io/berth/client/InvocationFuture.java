@@ -6,6 +6,10 @@ import java.util.concurrent.CompletableFuture;
  * A call in progress. The future completes normally with the outcome, exactly once. Only {@link
  * #cancel} completes it exceptionally, with a {@link java.util.concurrent.CancellationException}.
  * All methods are thread-safe.
+ *
+ * <p>Callbacks run on the client's thread, which cannot wait for a call that it must finish itself.
+ * There, {@code join} and {@code get} of an open call, or of a stage chained to one, throw an
+ * {@link IllegalStateException}.
  */
 public abstract class InvocationFuture extends CompletableFuture<InvocationResult> {
     private volatile long invocationId;
@@ -59,6 +63,16 @@ public abstract class InvocationFuture extends CompletableFuture<InvocationResul
 
     @Override
     public final <U> CompletableFuture<U> newIncompleteFuture() {
-        return new CompletableFuture<>();
+        return new DependentFuture<>(this);
     }
+
+    /** Throws if the call is open and only the current thread could finish it. */
+    final void beforeWait() {
+        if (!isDone()) {
+            refuseClientThread();
+        }
+    }
+
+    /** Throws on the client's thread. */
+    void refuseClientThread() {}
 }

@@ -185,12 +185,53 @@ public record InvocationResult(
         return reason == EndReason.DEADLINE ? rejection.reason() : EndReason.NONE;
     }
 
-    static InvocationResult notRun(
-            final String function, final EndReason reason, final Rejection rejection) {
+    /** Creates the outcome of a function that returned this result, for a test. */
+    public static InvocationResult returned(final byte[] result) {
+        return local(ClientEnd.RAN, EndReason.NONE, result, "", new Rejection(), "");
+    }
+
+    /** Creates the outcome of a function that failed with this error text, for a test. */
+    public static InvocationResult failed(final String error) {
+        return local(
+                ClientEnd.RAN,
+                EndReason.FUNCTION_ERROR,
+                error.getBytes(StandardCharsets.UTF_8),
+                "",
+                new Rejection(),
+                "");
+    }
+
+    /** Creates the outcome of a call that certainly did not run, for a test. */
+    public static InvocationResult notRun(final EndReason reason) {
+        return local(ClientEnd.NOT_RUN, reason, "", new Rejection(), "");
+    }
+
+    /** Creates the outcome of a call that may have run, for a test. */
+    public static InvocationResult unknown(final EndReason reason) {
+        return local(ClientEnd.UNKNOWN, reason, "", new Rejection(), "");
+    }
+
+    /** Creates an outcome that does not come from the protocol. {@code problem} may be empty. */
+    static InvocationResult local(
+            final ClientEnd end,
+            final EndReason reason,
+            final String function,
+            final Rejection rejection,
+            final String problem) {
+        return local(end, reason, EMPTY, function, rejection, problem);
+    }
+
+    private static InvocationResult local(
+            final ClientEnd end,
+            final EndReason reason,
+            final byte[] payload,
+            final String function,
+            final Rejection rejection,
+            final String problem) {
         return new InvocationResult(
-                ClientEnd.NOT_RUN,
+                end,
                 reason,
-                EMPTY,
+                payload,
                 PlacementKind.NONE,
                 0,
                 0,
@@ -203,7 +244,7 @@ public record InvocationResult(
                 0,
                 rejection.limitCurrent(),
                 rejection.limitAllowed(),
-                EndText.of(ClientEnd.NOT_RUN, reason, function, rejection));
+                EndText.with(EndText.of(end, reason, function, rejection), problem));
     }
 
     /** Whether the function ran and returned a result. */

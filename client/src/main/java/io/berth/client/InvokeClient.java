@@ -1,6 +1,7 @@
 package io.berth.client;
 
 import io.aeron.Aeron;
+import io.aeron.exceptions.AeronException;
 import io.berth.client.protocol.ClientCounters;
 import io.berth.client.protocol.ClientProtocol;
 import io.berth.client.protocol.InvokeRequest;
@@ -27,6 +28,8 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class InvokeClient implements AutoCloseable {
     private static final long GOODBYE_LIMIT_NS = 200_000_000L;
     private static final int LONGEST_NAME = 64;
+    private static final String AERON_CLOSED =
+            "its Aeron client was closed: by its owner, because the media driver has stopped, or because the client's thread paused for too long";
 
     /** After a pause this long, more messages may be pending than one poll receives. */
     private static final long PAUSE_NS = 50_000_000L;
@@ -210,6 +213,16 @@ public final class InvokeClient implements AutoCloseable {
         return true;
     }
 
+    /** Records why the client must close, for the outcomes of its remaining calls. */
+    void onFailure(final String cause) {
+        transport.failure = "the client has failed: " + cause;
+    }
+
+    /** Returns why the client has stopped by itself, or "". */
+    String failure() {
+        return ctx.namesProblems() ? transport.failure : "";
+    }
+
     DutyCycle dutyCycle() {
         return cycle;
     }
@@ -249,9 +262,11 @@ public final class InvokeClient implements AutoCloseable {
     private int work() {
         int work = receive();
         if (aeron.isClosed()) {
-            // The media driver is gone, or this thread paused for too long: nothing can be sent any
-            // more.
             closeAsked = true;
+            final AeronException lost =
+                    new AeronException(AERON_CLOSED, AeronException.Category.FATAL);
+            onFailure(AERON_CLOSED);
+            ctx.errorHandler().onError(lost);
             return 1;
         }
         work += protocol.poll(nowNs);

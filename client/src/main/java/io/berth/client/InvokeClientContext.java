@@ -40,6 +40,7 @@ public final class InvokeClientContext implements Cloneable {
     private ClientSettings settings = ClientSettings.defaults();
     private Boolean bookings;
     private boolean runsDriver;
+    private boolean namesProblems = true;
     private CallListener listener;
     private LongSupplier entropy;
     private ErrorHandler errorHandler = error -> {};
@@ -208,7 +209,23 @@ public final class InvokeClientContext implements Cloneable {
         return entropy;
     }
 
-    /** Sets the handler for transport and listener errors. By default they are only counted. */
+    /**
+     * Sets whether an outcome names a problem of this client or its transport, which may include
+     * the addresses of nodes and workers. Turn it off if strangers get to read the outcomes.
+     */
+    public InvokeClientContext namesProblems(final boolean names) {
+        this.namesProblems = names;
+        return this;
+    }
+
+    public boolean namesProblems() {
+        return namesProblems;
+    }
+
+    /**
+     * Sets the handler for errors of the transport, of the listener and of the client itself. By
+     * default they are not reported, but the outcomes of the calls that they affect name them.
+     */
     public InvokeClientContext errorHandler(final ErrorHandler handler) {
         this.errorHandler = handler;
         return this;

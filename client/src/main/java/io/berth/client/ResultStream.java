@@ -109,6 +109,7 @@ public final class ResultStream extends InputStream {
         Objects.checkFromIndexSize(offset, length, into.length);
         synchronized (lock) {
             while (length > 0 && start == end && !isClosed && !result.isDone()) {
+                result.beforeWait();
                 await();
             }
             if (isClosed || result.isCompletedExceptionally()) {

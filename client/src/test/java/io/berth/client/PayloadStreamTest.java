@@ -142,6 +142,7 @@ class PayloadStreamTest {
                         StreamPair.SMALL,
                         (buffer, offset, length, header) ->
                                 protocol.onWorkerMessage(this.now, buffer, offset, length),
+                        error -> errors.add(error.toString()),
                         64,
                         TimeUnit.MINUTES.toNanos(5));
         private final RunPublisher runs = new RunPublisher(connections::offer);

@@ -88,6 +88,14 @@ final class CallCompleter {
         if (reason == EndReason.NOT_ALLOWED) {
             outcome.rejection.problem = core.session.notAllowed();
         }
+        if (end == ClientEnd.RAN) {
+            outcome.problem = "";
+        } else if (reason == EndReason.INVALID_ARGUMENT) {
+            outcome.problem =
+                    call.request.fault(core.functions.find(call.request.functionHandle()) != null);
+        } else if (outcome.problem.isEmpty()) {
+            outcome.problem = core.output.problemBehind(reason);
+        }
     }
 
     /** Retries a call whose worker is lost if that is safe, and otherwise finishes it. */

@@ -31,6 +31,8 @@ public final class CallOutcome {
     /** The last request's rejection; cleared when the cluster accepts a later request. */
     final Rejection rejection = new Rejection();
 
+    String problem = "";
+
     int attempts;
 
     /** The number of workers that were lost while they may have been running this call. */
@@ -59,6 +61,7 @@ public final class CallOutcome {
         attributes = ResultAttributes.NONE;
         workersLost = 0;
         repeatedAfterLoss = false;
+        problem = "";
         rejection.clear();
         clientId = 0;
         requestSlot = -1;
@@ -181,6 +184,11 @@ public final class CallOutcome {
         return rejection;
     }
 
+    /** Returns what went wrong in this client or on its way to the cluster or a worker, or "". */
+    public String problem() {
+        return problem;
+    }
+
     /** Returns the number of requests sent for this call, which may be 0. */
     public int attempts() {
         return attempts;
@@ -188,7 +196,7 @@ public final class CallOutcome {
 
     /** Describes the outcome in one line. {@code function} is {@code tenant/function}. */
     public String text(final String function) {
-        final String text = EndText.of(end, reason, function, rejection);
+        final String text = EndText.with(EndText.of(end, reason, function, rejection), problem);
         if (!repeatedAfterLoss) {
             return text;
         }

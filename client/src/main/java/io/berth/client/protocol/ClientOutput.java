@@ -40,6 +40,16 @@ public interface ClientOutput extends TransferOutput {
         return false;
     }
 
+    /** Returns what keeps messages from the placement's worker, or "" for mere back pressure. */
+    default String problemWith(final Placement placement) {
+        return "";
+    }
+
+    /** Returns what the transport knows about a call that fails for this reason, or "". */
+    default String problemBehind(final EndReason reason) {
+        return "";
+    }
+
     /** Reports the outcome, exactly once for each call. */
     void callEnded(CallOutcome outcome);
 }

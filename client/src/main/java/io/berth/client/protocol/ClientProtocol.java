@@ -570,7 +570,7 @@ public final class ClientProtocol {
             return EndReason.PAYLOAD_TOO_LARGE;
         }
         final boolean named = core.functions.find(request.functionHandle()) != null;
-        return request.isValid(named) ? EndReason.NONE : EndReason.INVALID_ARGUMENT;
+        return request.fault(named).isEmpty() ? EndReason.NONE : EndReason.INVALID_ARGUMENT;
     }
 
     private int pollClosed(final long nowNs) {

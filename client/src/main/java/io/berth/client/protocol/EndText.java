@@ -45,6 +45,13 @@ public final class EndText {
         return line.toString();
     }
 
+    /**
+     * Appends a problem of the client or its transport, which may be empty, to an outcome's line.
+     */
+    public static String with(final String line, final String problem) {
+        return problem.isEmpty() ? line : line + (line.contains(": ") ? "; " : ": ") + problem;
+    }
+
     /** Explains a reason that is not about the function, or returns "" for any other. */
     private static String meaningOf(final EndReason reason) {
         return switch (reason) {

@@ -212,15 +212,27 @@ public final class InvokeRequest {
                 .safeToRepeat(safeToRepeat);
     }
 
-    /** Validates the request. {@code named} is whether its handle refers to a known name. */
-    boolean isValid(final boolean named) {
-        return payloadLength >= 0
-                && attributes != null
-                && deadlineNs > 0
-                && priority >= 0
-                && priority <= 2
-                && zone >= 0
-                && zone <= ANY_ZONE
-                && (named || (functionHandle < 0 && functionId > 0));
+    /**
+     * Returns what is invalid, or "". {@code named} is whether the handle refers to a known name.
+     */
+    String fault(final boolean named) {
+        if (payloadLength < 0) {
+            return "the payload's length is negative";
+        }
+        if (attributes == null) {
+            return "the attributes are null; use CallAttributes.NONE";
+        }
+        if (deadlineNs <= 0) {
+            return "the deadline must be above 0";
+        }
+        if (priority < 0 || priority > 2) {
+            return "the priority must be 0 to 2";
+        }
+        if (zone < 0 || zone > ANY_ZONE) {
+            return "the zone must be 0 to 63, or ANY_ZONE";
+        }
+        return named || functionHandle < 0 && functionId > 0
+                ? ""
+                : "the request names no function; use a handle that this client has returned, which is -1 if ClientSettings.maxFunctions names are in use";
     }
 }

@@ -484,10 +484,13 @@ final class RequestSender {
     }
 
     private void flushRun(final long nowNs, final RequestSlot slot) {
+        final CallOutcome outcome = slot.call.outcome;
         if (!core.uploads.sendRun(slot)) {
+            outcome.problem = core.output.problemWith(slot.placement);
             stuck = true;
             return;
         }
+        outcome.problem = "";
         slot.pending &= ~RequestSlot.RUN;
 
         if (++slot.runsSent > 1) {

@@ -278,9 +278,13 @@ public final class ClientDriver implements AutoCloseable {
         if (sockets != null) {
             sockets.corkRules(channel -> new AckCorkRule());
         }
-        return DriverSetup.newContext(sockets)
+        final boolean hasNames = !IngressEndpoints.areLiterals(ingressEndpoints);
+        final MediaDriver.Context context = DriverSetup.newContext(sockets);
+        // Each check for changed addresses allocates, and a literal never changes.
+        return context.reResolutionCheckIntervalNs(
+                        hasNames ? context.reResolutionCheckIntervalNs() : 0)
                 .threadingMode(ThreadingMode.SHARED)
-                .asyncExecutorEnabled(!IngressEndpoints.areLiterals(ingressEndpoints))
+                .asyncExecutorEnabled(hasNames)
                 .sharedIdleStrategy(newIdleStrategy())
                 .publicationTermBufferLength(PayloadChannels.TERM_LENGTH)
                 .ipcTermBufferLength(64 * 1024)

@@ -4,12 +4,14 @@ import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.AeronCluster.AsyncConnect.State;
 import io.aeron.cluster.client.EgressListener;
+import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.PeerVersionDecoder;
 import io.berth.schemas.protocol.PeerVersionEncoder;
+import io.berth.schemas.protocol.UndecodableDecoder;
 import io.berth.wire.SessionCredentials;
 import io.berth.wire.StructureCheck;
 import java.util.concurrent.TimeUnit;
@@ -412,7 +414,18 @@ public final class ClusterLink implements BalancerSession {
                 malformed++;
                 return;
             }
-            messageHeader.wrap(buffer, offset);
+            if (messageHeader.wrap(buffer, offset).templateId() == UndecodableDecoder.TEMPLATE_ID) {
+                final UndecodableDecoder reason =
+                        new UndecodableDecoder().wrapAndApplyHeader(buffer, offset, messageHeader);
+                ctx.errorHandler()
+                        .onError(
+                                new AeronException(
+                                        "the cluster cannot read message "
+                                                + reason.templateId()
+                                                + ": "
+                                                + reason.problem()));
+                return;
+            }
             handler.onMessage(nowNs, messageHeader.templateId(), buffer, offset, length);
         }
 

@@ -3,11 +3,13 @@ package io.berth.client.transport;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
+import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.berth.client.protocol.TransferOutput;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
 
 /** A client's pair of streams with one worker: one for payloads and one for responses. */
 final class PayloadConnection {
@@ -17,8 +19,12 @@ final class PayloadConnection {
     private static final long RETRY_NS = 500_000_000L;
     private static final int FRAGMENT_LIMIT = 64;
 
+    /** The first release whose media driver allows response channels by default. */
+    private static final String OLDEST_DRIVER = "1.48.0";
+
     private final Aeron aeron;
     private final StreamPair pair;
+    private final ErrorHandler errorHandler;
     private final BoundedAssembler assembler;
     private final FragmentHandler fragments = this::onFragment;
     final String endpoint;
@@ -36,6 +42,11 @@ final class PayloadConnection {
     private long formerIncarnation;
     private long retryAtNs;
     private int statedVersion;
+    private String unreached;
+
+    /** Why the media driver last refused to open the streams, or null once they are open. */
+    private String refusal;
+
     long lastUsedNs;
 
     PayloadConnection(
@@ -44,7 +55,9 @@ final class PayloadConnection {
             final String endpoint,
             final FragmentHandler handler,
             final Runnable onTooLong,
+            final ErrorHandler errorHandler,
             final long nowNs) {
+        this.errorHandler = errorHandler;
         this.aeron = aeron;
         this.pair = pair;
         this.endpoint = endpoint;
@@ -90,12 +103,45 @@ final class PayloadConnection {
     int poll(final long nowNs) {
         try {
             return publication == null ? open(nowNs) : receive(nowNs);
-        } catch (final RuntimeException ignored) {
-            // The driver refused the channel, or the Aeron client is closing. The protocol resends
-            // once the channel is open.
+        } catch (final RuntimeException ex) {
+            // The protocol resends once the streams are open.
             close();
             retryAtNs = nowNs + RETRY_NS;
+            if (!aeron.isClosed()) {
+                onRefused(ex);
+            }
             return 0;
+        }
+    }
+
+    /** Returns why messages cannot be sent, or "" if the streams are open. */
+    String problem(final long nowNs) {
+        if (refusal != null) {
+            return refusal;
+        }
+        if (unreached == null) {
+            unreached =
+                    "the client had no connection to the worker at "
+                            + endpoint
+                            + "; if this lasts, check that this UDP port and the next one can be reached";
+        }
+        return isOpen(nowNs) ? "" : unreached;
+    }
+
+    /** Reports only the first of a series of refusals, because the attempts repeat indefinitely. */
+    private void onRefused(final RuntimeException ex) {
+        final boolean isFirst = refusal == null;
+        final String cause = String.valueOf(ex.getMessage()).lines().findFirst().orElse("");
+        refusal =
+                "the media driver cannot open the streams to the worker at "
+                        + endpoint
+                        + ": "
+                        + cause
+                        + (cause.contains("Response Channels")
+                                ? "; use a driver of Aeron " + OLDEST_DRIVER + " or newer"
+                                : "");
+        if (isFirst) {
+            errorHandler.onError(new AeronException(refusal, ex));
         }
     }
 
@@ -159,7 +205,11 @@ final class PayloadConnection {
         }
         publication = aeron.getExclusivePublication(publicationId);
         openedNs = nowNs;
-        return publication == null ? 0 : 1;
+        if (publication == null) {
+            return 0;
+        }
+        refusal = null;
+        return 1;
     }
 
     private int receive(final long nowNs) {

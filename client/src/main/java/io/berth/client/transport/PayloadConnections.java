@@ -5,6 +5,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.berth.client.protocol.Placement;
 import io.berth.client.protocol.TransferOutput;
 import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
 import org.agrona.collections.Object2ObjectHashMap;
 
 /**
@@ -17,6 +18,7 @@ public final class PayloadConnections implements AutoCloseable {
     private final Aeron aeron;
     private final StreamPair pair;
     private final FragmentHandler handler;
+    private final ErrorHandler errorHandler;
     private final long idleCloseNs;
     private final PayloadConnection[] connections;
     private final Object2ObjectHashMap<String, PayloadConnection> byEndpoint =
@@ -28,6 +30,7 @@ public final class PayloadConnections implements AutoCloseable {
      * Creates an empty pool.
      *
      * @param handler receives each complete message from a worker.
+     * @param errorHandler learns when the media driver refuses a connection's streams.
      * @param most the maximum number of open connections.
      * @param idleCloseNs a connection is closed after this long without a message either way.
      */
@@ -35,11 +38,13 @@ public final class PayloadConnections implements AutoCloseable {
             final Aeron aeron,
             final StreamPair pair,
             final FragmentHandler handler,
+            final ErrorHandler errorHandler,
             final int most,
             final long idleCloseNs) {
         this.aeron = aeron;
         this.pair = pair;
         this.handler = handler;
+        this.errorHandler = errorHandler;
         this.idleCloseNs = idleCloseNs;
         connections = new PayloadConnection[most];
     }
@@ -68,6 +73,14 @@ public final class PayloadConnections implements AutoCloseable {
     public int versionOf(final long nowNs, final Placement placement) {
         final PayloadConnection connection = use(nowNs, placement.endpoint, placement.incarnation);
         return connection == null ? TransferOutput.NOT_CONNECTED : connection.version();
+    }
+
+    /** Returns why messages cannot be sent to this worker, or "" if its connection is open. */
+    public String problemWith(final long nowNs, final String endpoint) {
+        final PayloadConnection connection = byEndpoint.get(endpoint);
+        return connection == null
+                ? "all of the client's connections to workers were in use; raise maxWorkerConnections"
+                : connection.problem(nowNs);
     }
 
     private PayloadConnection use(final long nowNs, final String endpoint, final long incarnation) {
@@ -120,7 +133,8 @@ public final class PayloadConnections implements AutoCloseable {
             return null;
         }
         final PayloadConnection connection =
-                new PayloadConnection(aeron, pair, endpoint, handler, () -> tooLong++, nowNs);
+                new PayloadConnection(
+                        aeron, pair, endpoint, handler, () -> tooLong++, errorHandler, nowNs);
         connections[count++] = connection;
         byEndpoint.put(endpoint, connection);
         return connection;

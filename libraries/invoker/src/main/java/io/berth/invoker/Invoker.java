@@ -54,6 +54,7 @@ public interface Invoker {
         return cluster.invokeContext()
                 .settings(ClientSettings.defaults().with(settings))
                 .maxWorkerConnections(1_024)
+                .namesProblems(false)
                 .errorHandler(
                         error -> {
                             if (errors.admits(error.toString())) {

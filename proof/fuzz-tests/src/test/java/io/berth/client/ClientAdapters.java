@@ -3,7 +3,7 @@ package io.berth.client;
 import io.berth.schemas.protocol.AdminResultDecoder;
 import io.berth.schemas.protocol.DigestMarkDecoder;
 import io.berth.schemas.protocol.FunctionPageDecoder;
-import io.berth.schemas.protocol.InvocationPageDecoder;
+import io.berth.schemas.protocol.PageOfInvocationsDecoder;
 import io.berth.schemas.protocol.PolicyReplyDecoder;
 import io.berth.schemas.protocol.StatusReplyDecoder;
 import io.berth.schemas.protocol.TenantDocumentDecoder;
@@ -21,7 +21,7 @@ public final class ClientAdapters {
         StatusReplyDecoder.TEMPLATE_ID,
         DigestMarkDecoder.TEMPLATE_ID,
         TenantPageDecoder.TEMPLATE_ID,
-        InvocationPageDecoder.TEMPLATE_ID,
+        PageOfInvocationsDecoder.TEMPLATE_ID,
         PolicyReplyDecoder.TEMPLATE_ID,
         VersionPageDecoder.TEMPLATE_ID,
         TenantDocumentDecoder.TEMPLATE_ID,

@@ -102,6 +102,8 @@ public final class BookedCaller {
                         aeron,
                         StreamPair.SMALL,
                         (buffer, offset, length, frame) -> onMessage(buffer, offset),
+                        // The warm-up reports its own timeout.
+                        error -> {},
                         1,
                         Long.MAX_VALUE);
         runs = new RunPublisher(connections::offer, local);

@@ -127,6 +127,7 @@ class PayloadServerTest {
                         aeron,
                         StreamPair.SMALL,
                         (message, offset, length, header) -> {},
+                        error -> {},
                         1,
                         WAIT_NS)) {
             final Placement placement = new Placement();
