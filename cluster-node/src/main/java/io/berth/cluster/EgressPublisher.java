@@ -223,12 +223,22 @@ public final class EgressPublisher implements PlacementOutput {
                     page.items.stream()
                             .map(one -> one.withCause(OlderValues.cause(one.cause())))
                             .toList();
+        } else if (message instanceof StartSandbox start
+                && start.kind == SandboxKind.HANDLER
+                && !reads(start.sessionId, CodeContent.STORED_LEVEL)
+                && CodeContent.hasVariables(start.code)) {
+            start.kind =
+                    SandboxKind.NONE; // The worker would run the function without its variables.
         } else if (message instanceof StartSandbox start && !reads(start.sessionId, 2)) {
             if (start.kind == SandboxKind.HANDLER) {
                 start.code = CodeContent.without(start.code);
             } else if (start.kind == SandboxKind.PROCESS) {
                 start.kind = SandboxKind.NONE; // makes the worker fail the start
             }
+        } else if (message instanceof StartSandbox start
+                && start.kind == SandboxKind.HANDLER
+                && !reads(start.sessionId, CodeContent.STORED_LEVEL)) {
+            start.code = CodeContent.withoutManifest(start.code);
         }
     }
 

@@ -5,6 +5,7 @@ import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.TenantTable;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.CodeContent;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,26 +39,39 @@ public record CodeRoots(List<Root> roots, List<Root> tenantDocuments, int next) 
                 tenantDocuments.add(
                         new Root(tenants.get(row, TenantTable.NAME), tenants.document(row)));
             }
-            if (functions.isLive(row) && isStored(functions.get(row, FunctionTable.KIND))) {
-                roots.add(root(state, row, functions.get(row, FunctionTable.CODE)));
+            if (functions.isLive(row)) {
+                addCode(
+                        roots,
+                        state,
+                        row,
+                        functions.get(row, FunctionTable.KIND),
+                        functions.get(row, FunctionTable.CODE));
             }
             if (deployments.isLive(row)) {
                 final int function = deployments.get(row, DeploymentTable.FUNCTION);
-                if (isStored(deployments.get(row, DeploymentTable.FORMER_KIND))) {
-                    roots.add(
-                            root(
-                                    state,
-                                    function,
-                                    deployments.get(row, DeploymentTable.FORMER_CODE)));
-                }
+                addCode(
+                        roots,
+                        state,
+                        function,
+                        deployments.get(row, DeploymentTable.FORMER_KIND),
+                        deployments.get(row, DeploymentTable.FORMER_CODE));
                 roots.add(root(state, function, deployments.get(row, DeploymentTable.DOCUMENT)));
             }
         }
         return new CodeRoots(roots, tenantDocuments, end == rows ? 0 : end);
     }
 
-    private static boolean isStored(final int kind) {
-        return kind == SandboxKind.PROCESS.value();
+    private static void addCode(
+            final List<Root> roots,
+            final PlacementState state,
+            final int function,
+            final int kind,
+            final String code) {
+        if (kind == SandboxKind.PROCESS.value()) {
+            roots.add(root(state, function, code));
+        } else if (kind == SandboxKind.HANDLER.value() && !CodeContent.manifestIn(code).isEmpty()) {
+            roots.add(root(state, function, CodeContent.manifestIn(code)));
+        }
     }
 
     private static Root root(final PlacementState state, final int function, final String digest) {

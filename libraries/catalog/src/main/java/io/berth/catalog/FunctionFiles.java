@@ -12,6 +12,7 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.json.Json;
 import io.berth.schemas.protocol.SandboxKind;
+import io.berth.wire.CodeContent;
 import java.io.IOException;
 import java.util.Map;
 
@@ -42,6 +43,26 @@ public final class FunctionFiles {
     /** Like {@link #manifest}, but also returns null if no node has an intact manifest. */
     public Manifest manifestUnlessLost(final FunctionSettings function) {
         return unlessLost(() -> manifestOf(function), null);
+    }
+
+    /** Returns the manifest of an in-process function, or null if its jar is not stored. */
+    public Manifest manifestOfJar(final FunctionSettings function) {
+        final String digest =
+                function.kind() == SandboxKind.HANDLER
+                        ? CodeContent.manifestIn(function.code())
+                        : "";
+        return digest.isEmpty()
+                ? null
+                : access(() -> Manifest.parse(get(function.tenant(), digest)));
+    }
+
+    /**
+     * Returns the manifest of a process or of a stored jar, or null if the function has neither.
+     */
+    public Manifest anyManifest(final FunctionSettings function) {
+        return function.kind() == SandboxKind.PROCESS
+                ? manifest(function)
+                : manifestOfJar(function);
     }
 
     private Manifest manifestOf(final FunctionSettings function) throws IOException {

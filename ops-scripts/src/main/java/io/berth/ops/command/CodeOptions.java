@@ -64,8 +64,7 @@ final class CodeOptions extends SettingOptions {
 
     @Option(
             names = "--isolated",
-            description =
-                    "Store the jar of --handler JAR#CLASS in the cluster, and run it in a separate process.")
+            description = "Run the jar of --handler JAR#CLASS in a separate process.")
     private Boolean isolated;
 
     @Option(

@@ -36,6 +36,9 @@ final class FunctionChange implements AutoCloseable {
     /** The new code, or null if the function keeps its archive. */
     private LocalCode local;
 
+    /** The change of an in-process function, or null. */
+    private JarChange jar;
+
     /** The new image, or null. */
     private ResolvedImage resolved;
 
@@ -47,7 +50,7 @@ final class FunctionChange implements AutoCloseable {
      * Prepares the change locally, without changing the cluster.
      *
      * @param code the path of the new code, or null if none was given.
-     * @param stored supplies the manifest of {@code base}; called only for a process function.
+     * @param stored supplies the manifest of {@code base}, if it has one; null for a new function.
      */
     FunctionChange(
             final FunctionSettings base,
@@ -82,11 +85,23 @@ final class FunctionChange implements AutoCloseable {
                 Checks.check(
                         handler == null || handler.contains("#"),
                         "--handler must have the form path/of.jar#class.Name");
+                final boolean isJar = wanted.kind() == SandboxKind.HANDLER;
                 Checks.check(
-                        !options.isGiven(),
-                        "--runtime, sandbox options and environment variables need --code, or --isolated with --handler JAR#CLASS; to change those of deployed code, use 'berth functions set'");
+                        isJar
+                                ? !options.isGivenExcept("--env", "--env-file", "--unset-env")
+                                : !options.isGiven(),
+                        isJar
+                                ? "an in-process function takes variables, but no --runtime, --secret or sandbox options: add --isolated"
+                                : "--runtime, sandbox options and environment variables need --code or --handler JAR#CLASS; to change those of deployed code, use 'berth functions set'");
+                if (isJar && (handler != null || options.isGiven())) {
+                    jar = new JarChange(base, wanted, options, output);
+                }
             } else if (code != null || handler != null || options.isGiven()) {
-                plan(code, handler, wasProcess ? stored.get() : null);
+                plan(
+                        code,
+                        handler,
+                        wasProcess ? stored.get() : null,
+                        wasProcess || stored == null ? null : stored.get());
             } else {
                 wanted = Deployment.withRuntimeOf(base, wanted);
             }
@@ -96,8 +111,14 @@ final class FunctionChange implements AutoCloseable {
         }
     }
 
-    private void plan(final Path code, final String handler, final Manifest former) {
+    /** {@code ofJar} is the manifest of an in-process function, whose variables move with it. */
+    private void plan(
+            final Path code, final String handler, final Manifest former, final Manifest ofJar) {
         definition = new FunctionDefinition(wanted, former);
+        if (ofJar != null) {
+            definition.environment = ofJar.environment();
+            definition.keepLiteralsOf(ofJar);
+        }
         definition.environment = options.laidOn(definition.environment);
         Checks.check(
                 code == null || handler == null || !handler.contains("#"),
@@ -159,6 +180,9 @@ final class FunctionChange implements AutoCloseable {
 
     /** Uploads any new code to the nodes, and returns the settings that refer to it. */
     FunctionSettings store(final AdminSession cell) {
+        if (jar != null) {
+            return jar.store(cell);
+        }
         if (definition == null) {
             return wanted;
         }

@@ -23,7 +23,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options for a function's settings. An omitted option leaves its setting unchanged. */
 final class FunctionSettingsOptions extends SettingOptions {
-    private static final int MAX_CODE_BYTES = 256;
+    static final int MAX_CODE_BYTES = 256;
     private static final int MAX_SCALE_UP = 1_000_000;
     private static final long NONE = -1;
     private static final Duration SHORTEST = Duration.ofMillis(1);

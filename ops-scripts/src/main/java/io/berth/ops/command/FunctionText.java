@@ -187,7 +187,43 @@ final class FunctionText {
                                                         value(field.key, is),
                                                         value(field.key, was)))
                 .forEach(change -> lines.add("changed: " + change));
+        if (after.settings().kind() == SandboxKind.HANDLER
+                && !before.settings().code().equals(after.settings().code())) {
+            changesOfJar(before, after, catalog).forEach(change -> lines.add("changed: " + change));
+        }
         return lines.isEmpty() ? List.of("nothing changed") : lines;
+    }
+
+    private static List<String> changesOfJar(
+            final FunctionInfo before, final FunctionInfo after, final Catalog catalog) {
+        try {
+            final Manifest was = catalog.files.manifestOfJar(before.settings());
+            final Manifest is = catalog.files.manifestOfJar(after.settings());
+            final List<String> changes = new ArrayList<>();
+            if ((was == null) != (is == null)) {
+                changes.add(
+                        is == null
+                                ? "the jar is no longer stored in the cluster"
+                                : "the jar is stored in the cluster");
+            }
+            changes.addAll(
+                    changedVariables(
+                            was == null ? Map.of() : was.environment(),
+                            is == null ? Map.of() : is.environment()));
+            return changes;
+        } catch (final Failure ex) {
+            return List.of("jar or environment");
+        }
+    }
+
+    private static List<String> changedVariables(
+            final Map<String, String> before, final Map<String, String> after) {
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .map(name -> "variable " + name)
+                .toList();
     }
 
     /** Hides the text around a variable's references to secrets, as any other value is hidden. */
@@ -218,15 +254,7 @@ final class FunctionText {
         Stream.of(FunctionSetting.values())
                 .filter(setting -> !setting.in(before).equals(setting.in(after)))
                 .forEach(setting -> parts.add(setting.label));
-        Stream.concat(before.environment().keySet().stream(), after.environment().keySet().stream())
-                .distinct()
-                .sorted()
-                .filter(
-                        name ->
-                                !Objects.equals(
-                                        before.environment().get(name),
-                                        after.environment().get(name)))
-                .forEach(name -> parts.add("variable " + name));
+        parts.addAll(changedVariables(before.environment(), after.environment()));
         return parts.isEmpty()
                 ? "settings that were made through the Lambda API"
                 : String.join(", ", parts);

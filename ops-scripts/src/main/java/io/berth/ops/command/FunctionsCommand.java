@@ -194,7 +194,7 @@ public final class FunctionsCommand {
                             process,
                             image,
                             code,
-                            () -> catalog(cell).files.manifest(before.settings()),
+                            () -> catalog(cell).files.anyManifest(before.settings()),
                             output)) {
                 return change.store(cell);
             }
@@ -407,8 +407,7 @@ public final class FunctionsCommand {
                     report.put("handler", manifest.handler());
                     report.put("archive", manifest.archive());
                     report.put("archiveBytes", manifest.archiveBytes());
-                    final Map<String, String> environment = new TreeMap<>(manifest.environment());
-                    environment.replaceAll((name, value) -> showsValues ? value : "***");
+                    final Map<String, String> environment = environmentOf(manifest);
                     if (!showsValues) {
                         manifest.secretVariables()
                                 .forEach(
@@ -446,8 +445,31 @@ public final class FunctionsCommand {
                 } catch (final Failure ex) {
                     output.tell("berth: cannot read handler and environment: " + ex.getMessage());
                 }
+            } else {
+                addJar(cell, found, report);
             }
             return report;
+        }
+
+        private void addJar(
+                final AdminSession cell,
+                final FunctionInfo found,
+                final Map<String, Object> report) {
+            try {
+                final Manifest manifest = catalog(cell).files.manifestOfJar(found.settings());
+                if (manifest != null) {
+                    report.put("archiveBytes", manifest.archiveBytes());
+                    report.put("environment", environmentOf(manifest));
+                }
+            } catch (final Failure ex) {
+                output.tell("berth: cannot read the environment: " + ex.getMessage());
+            }
+        }
+
+        private Map<String, String> environmentOf(final Manifest manifest) {
+            final Map<String, String> environment = new TreeMap<>(manifest.environment());
+            environment.replaceAll((name, value) -> showsValues ? value : "***");
+            return environment;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.berth.ops.command;
 
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -10,7 +11,16 @@ abstract class SettingOptions {
 
     /** Returns whether any option of this group was given. */
     final boolean isGiven() {
-        return spec.options().stream().anyMatch(option -> option.getValue() != null);
+        return isGivenExcept();
+    }
+
+    /** Returns whether an option of this group was given that has none of these names. */
+    final boolean isGivenExcept(final String... names) {
+        return spec.options().stream()
+                .anyMatch(
+                        option ->
+                                option.getValue() != null
+                                        && !List.of(names).contains(option.longestName()));
     }
 
     static <T> T given(final T value, final T otherwise) {

@@ -9,6 +9,7 @@ import io.berth.catalog.Change;
 import io.berth.catalog.ImageCatalog;
 import io.berth.catalog.ImageOrigin;
 import io.berth.client.FunctionInfo;
+import io.berth.client.FunctionSettings;
 import io.berth.client.FunctionVersions;
 import io.berth.errors.Failure;
 import io.berth.ops.admin.AdminSession;
@@ -74,8 +75,10 @@ final class VersionCommands {
                                     ? " is published as "
                                     : " has not changed since ")
                             + before.nameOf(version));
-            if (cell.describeFunction(before.tenant(), before.name()).settings().kind()
-                    == SandboxKind.HANDLER) {
+            final FunctionSettings settings =
+                    cell.describeFunction(before.tenant(), before.name()).settings();
+            if (settings.kind() == SandboxKind.HANDLER
+                    && CodeContent.manifestIn(settings.code()).isEmpty()) {
                 out.println(
                         "workers load this version's jar from its path: leave that file as it is, or deploy with --isolated");
             }
@@ -282,7 +285,9 @@ final class VersionCommands {
             final String content = CodeContent.in(code);
             final String jar = code.substring(0, Math.max(0, code.lastIndexOf('#')));
             try {
-                if (!content.isEmpty() && !content.equals(CodeContent.of(Path.of(jar)))) {
+                if (!content.isEmpty()
+                        && CodeContent.manifestIn(code).isEmpty()
+                        && !content.equals(CodeContent.of(Path.of(jar)))) {
                     throw new Failure(
                             "cannot roll back: "
                                     + jar

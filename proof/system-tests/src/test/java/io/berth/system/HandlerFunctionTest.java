@@ -37,7 +37,10 @@ class HandlerFunctionTest {
             import io.berth.worker.function.FunctionHandler;
             import io.berth.worker.function.InvocationContext;
             public final class Echo implements FunctionHandler {
+                private String word;
+                @Override public void init(String name, java.util.Map<String, String> variables) { word = variables.get("WORD"); }
                 @Override public byte[] handle(byte[] payload, InvocationContext context) throws Exception {
+                    if (payload.length == 0) return String.valueOf(word).getBytes();
                     if (payload.length == 4) throw new IllegalStateException("four");
                     if (payload.length == 5) new java.util.concurrent.CountDownLatch(1).await();
                     return payload;
@@ -83,6 +86,28 @@ class HandlerFunctionTest {
         // The sandbox that timed out is not used again; another one is.
         assertTrue(call("Ada".getBytes(StandardCharsets.UTF_8)).isOk());
         cluster.awaitNothingHeld();
+        cluster.assertSound();
+    }
+
+    @Test
+    void shouldRunAStoredJarWithItsVariablesAfterTheFileIsGone() throws Exception {
+        final Path jar = jar();
+        cluster.berth()
+                .ok(
+                        "functions create",
+                        TENANT + "/echo",
+                        "--handler",
+                        jar + "#example.Echo",
+                        "--env",
+                        "WORD=first");
+        cluster.berth().ok("functions publish", TENANT + "/echo");
+        Files.delete(jar);
+        assertEquals("first", call(new byte[0]).text());
+
+        cluster.berth().ok("functions update", TENANT + "/echo", "--env", "WORD=second");
+        assertEquals("second", call(new byte[0]).text());
+        assertEquals(
+                "first", cluster.client().invoke(TENANT + "/echo:1", new byte[0]).join().text());
         cluster.assertSound();
     }
 

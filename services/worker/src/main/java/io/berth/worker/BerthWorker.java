@@ -52,6 +52,7 @@ import io.berth.worker.repeat.AttemptLedger;
 import io.berth.worker.runtime.InventoryRoute;
 import io.berth.worker.runtime.LabelWatch;
 import io.berth.worker.sandbox.HandlerOutput;
+import io.berth.worker.sandbox.JarHandlers;
 import io.berth.worker.sandbox.SandboxHost;
 import io.berth.worker.usage.Metering;
 import java.io.IOException;
@@ -177,6 +178,7 @@ public final class BerthWorker {
                             logs,
                             processes,
                             ClusterLink::new);
+            agent.loadHandlersFrom(new JarHandlers(context.codeDir(), processes::withCache));
             agent.measureBy(meter);
             agent.countBy(metering.tallies());
             monitor.watch(metering);

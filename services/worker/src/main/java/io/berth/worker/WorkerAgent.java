@@ -18,6 +18,7 @@ import io.berth.worker.protocol.SandboxListener;
 import io.berth.worker.protocol.WorkerObserver;
 import io.berth.worker.protocol.WorkerProtocol;
 import io.berth.worker.sandbox.ActiveSandbox;
+import io.berth.worker.sandbox.HandlerSource;
 import io.berth.worker.sandbox.SandboxHost;
 import io.berth.worker.sandbox.StartProblem;
 import io.berth.worker.transport.BalancerAdapter;
@@ -188,6 +189,13 @@ public final class WorkerAgent implements Agent {
         transport.rest = cycle.newRest();
         payloads.serve(clients);
         sandboxes.onFirstHandler(onHandler);
+    }
+
+    /**
+     * Sets where in-process functions come from. Must be called before the first {@link #doWork}.
+     */
+    void loadHandlersFrom(final HandlerSource source) {
+        sandboxes.loadHandlersFrom(source);
     }
 
     /** Enables metering. Must be called before the first {@link #doWork}. */

@@ -87,7 +87,8 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
                         StartingBalancer.SANDBOXES),
                 endpoint,
                 StandInLink.INGRESS,
-                KeyFile.of(List.of(key)));
+                KeyFile.of(List.of(key)),
+                1);
     }
 
     /** This thread frees the driver's memory, because only it knows that no turn is running. */

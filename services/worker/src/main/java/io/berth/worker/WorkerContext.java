@@ -317,12 +317,13 @@ public record WorkerContext(
         return base.resolve("berth-worker-" + name.replace('/', '_'));
     }
 
-    /** Returns only what a {@link WorkerAgent} with one caller needs. */
+    /** Returns only what a {@link WorkerAgent} needs. */
     static WorkerContext ofAgent(
             final WorkerSettings settings,
             final WorkerEndpoint endpoint,
             final String ingress,
-            final KeyFile keys) {
+            final KeyFile keys,
+            final int maxCallers) {
         return new WorkerContext(
                 settings,
                 endpoint,
@@ -334,7 +335,7 @@ public record WorkerContext(
                 0,
                 false,
                 0,
-                1,
+                maxCallers,
                 null,
                 ResponsePorts.EPHEMERAL,
                 null,

@@ -1,5 +1,7 @@
 package io.berth.worker.function;
 
+import java.util.Map;
+
 /**
  * A Java function. Each sandbox creates an instance through the public no-argument constructor, in
  * a separate class loader, and calls it from one thread, one invocation at a time. With {@code
@@ -10,6 +12,15 @@ public interface FunctionHandler {
      * Runs once on the sandbox's thread before the first invocation. An exception fails the start.
      */
     default void init(final String functionName) throws Exception {}
+
+    /**
+     * Like {@link #init(String)}, which it calls by default, with the variables that were set by
+     * {@code --env}. An in-process function does not find them in {@link System#getenv}.
+     */
+    default void init(final String functionName, final Map<String, String> environment)
+            throws Exception {
+        init(functionName);
+    }
 
     /**
      * Handles one invocation.

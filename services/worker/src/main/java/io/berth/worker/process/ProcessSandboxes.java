@@ -21,6 +21,7 @@ import io.berth.worker.runtime.Launch;
 import io.berth.worker.runtime.NoEntryPoint;
 import io.berth.worker.runtime.Runtimes;
 import io.berth.worker.sandbox.ActiveSandbox;
+import io.berth.worker.sandbox.JarHandlers;
 import io.berth.worker.sandbox.NoticeQueue;
 import io.berth.worker.sandbox.RunLog;
 import io.berth.worker.sandbox.SandboxSpec;
@@ -247,6 +248,25 @@ public final class ProcessSandboxes implements ActiveSandbox.Starter, ProcessHos
                         }
                     });
         }
+    }
+
+    /** Runs work with the code cache in the background, for an in-process function. */
+    public <T> CompletableFuture<T> withCache(final JarHandlers.CacheWork<T> work) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        pool.execute(
+                () -> {
+                    writers.readLock().lock();
+                    try {
+                        requireOpen();
+                        directory.create();
+                        result.complete(work.run(cache()));
+                    } catch (final IOException | RuntimeException | Error failure) {
+                        result.completeExceptionally(failure);
+                    } finally {
+                        writers.readLock().unlock();
+                    }
+                });
+        return result;
     }
 
     /** Acquires the function's code, which the spec names as {@code TENANT/DIGEST}. */

@@ -68,7 +68,7 @@ public final class HandlerBootstrap {
                 throw new IllegalArgumentException(
                         className + " does not implement " + FunctionHandler.class.getName());
             }
-            handler.init(functionName);
+            handler.init(functionName, System.getenv());
             return handler;
         } catch (final Throwable problem) {
             final boolean isWrapped =

@@ -34,10 +34,16 @@ record HandlerCode(String jar, String className, String content) {
                 bare.substring(0, hash), bare.substring(hash + 1), CodeContent.in(code));
     }
 
-    /**
-     * @param directory the base directory for a relative jar path.
-     */
-    FunctionClassLoader openLoader(final Path directory) throws Exception {
+    /** Returns whether this host has the jar, with the deployed content. */
+    boolean isIn(final Path directory) throws IOException {
+        final Path path = directory.resolve(jar);
+        return Files.isRegularFile(path)
+                && Files.isReadable(path)
+                && content.equals(contentOf(path));
+    }
+
+    /** Returns the jar on this host. {@code directory} is the base of a relative path. */
+    Path in(final Path directory) throws IOException {
         final Path path = directory.resolve(jar);
         if (!Files.isReadable(path)) {
             throw new IllegalArgumentException("jar " + path + " is not there or not readable");
@@ -49,7 +55,7 @@ record HandlerCode(String jar, String className, String content) {
                             + " has changed since this version was deployed: run 'berth functions"
                             + " create' to deploy it again");
         }
-        return new FunctionClassLoader(path.toUri().toURL());
+        return path;
     }
 
     private static String contentOf(final Path path) throws IOException {

@@ -10,7 +10,6 @@ import io.berth.worker.load.JvmThreads;
 import io.berth.worker.load.Metered;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,7 +45,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
     private static final int CROWD_YIELDS = 3;
 
     private final SandboxSpec spec;
-    private final Path codeDirectory;
+    private final HandlerSource.Code code;
     private final NoticeQueue notices;
     private final Consumer<String> log;
     private final RunLog output;
@@ -72,10 +71,10 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             final SandboxSpec spec,
             final NoticeQueue notices,
             final RunLog output,
-            final Path codeDirectory,
+            final HandlerSource.Code code,
             final Consumer<String> log) {
         this.spec = spec;
-        this.codeDirectory = codeDirectory;
+        this.code = code;
         this.notices = notices;
         this.log = log;
         this.output = output;
@@ -156,22 +155,20 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
 
     private void live() {
         cpuOfThreads.addCurrentThread();
-        FunctionClassLoader loader = null;
         try {
-            final HandlerCode code = HandlerCode.parse(spec.code());
-            loader = code.openLoader(codeDirectory);
+            final ClassLoader loader = code.load();
             for (final Slot slot : slots) {
                 slot.thread.setContextClassLoader(loader);
             }
-            handler = code.newHandler(loader);
-            handler.init(spec.name());
+            handler = code.newHandler();
+            handler.init(spec.name(), code.environment());
             for (int i = 1; i < slots.length; i++) {
                 slots[i].thread.start();
             }
         } catch (final Throwable problem) {
             output.note(null, "did not start: " + traceOf(problem));
             final StartProblem told = StartProblem.of(spec, handler != null, problem);
-            close(null, loader);
+            close(null);
             startFailed(told);
             return;
         }
@@ -184,7 +181,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         for (int i = 1; i < slots.length; i++) {
             slots[i].awaitEnd();
         }
-        close(handler, loader);
+        close(handler);
         notices.stopped(spec.id(), lastRuns);
     }
 
@@ -227,7 +224,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
         return stopping;
     }
 
-    private void close(final FunctionHandler initialised, final FunctionClassLoader loader) {
+    private void close(final FunctionHandler initialised) {
         Thread.interrupted();
         try {
             if (initialised != null) {
@@ -237,9 +234,7 @@ final class HandlerSandbox implements ActiveSandbox, Metered {
             log.accept(spec + " failed to close: " + describe(problem));
         }
         try {
-            if (loader != null) {
-                loader.close();
-            }
+            code.close();
         } catch (final Throwable problem) {
             log.accept("jar of " + spec.name() + " did not close: " + describe(problem));
         }

@@ -32,7 +32,7 @@ public final class SandboxHost implements SandboxRuntime {
     private final SyntheticSandboxes synthetic;
     private final Long2ObjectHashMap<Held> active = new Long2ObjectHashMap<>();
     private final NoticeQueue notices;
-    private final ActiveSandbox.Starter handlers;
+    private final Consumer<String> log;
     private final ActiveSandbox.Starter processes;
     private final FunctionLogs logs;
     private final LongConsumer gone = this::remove;
@@ -41,6 +41,7 @@ public final class SandboxHost implements SandboxRuntime {
     private Relay relay;
     private boolean hasHandedOver;
     private String lastEndedHandler;
+    private HandlerSource handlers;
     private LoadMeter meter;
     private Runnable onHandler = () -> {};
 
@@ -71,10 +72,14 @@ public final class SandboxHost implements SandboxRuntime {
         this.hasNotice = notices::hasAny;
         this.relay = new Relay(notices);
         this.synthetic = new SyntheticSandboxes(clock);
-        this.handlers =
-                (spec, queue, output) ->
-                        new HandlerSandbox(spec, queue, output, codeDirectory, log).start();
+        this.log = log;
+        this.handlers = new JarHandlers(codeDirectory, null);
         this.processes = processes;
+    }
+
+    /** Replaces the source of in-process functions, which by default has only this host's jars. */
+    public void loadHandlersFrom(final HandlerSource source) {
+        handlers = source;
     }
 
     /** Runs the task when the first in-process function starts. */
@@ -152,14 +157,14 @@ public final class SandboxHost implements SandboxRuntime {
         }
         final ActiveSandbox.Starter starter =
                 kind == SandboxKind.HANDLER
-                        ? handlers
+                        ? handlerOf(command.tenant())
                         : kind == SandboxKind.PROCESS ? processes : null;
         if (starter == null) {
             notices.startFailed(
                     spec, StartProblem.of(spec, true, "kind " + kind + " is not supported"));
             return;
         }
-        if (starter == handlers) {
+        if (kind == SandboxKind.HANDLER) {
             onHandler.run();
             onHandler = () -> {};
         }
@@ -177,6 +182,11 @@ public final class SandboxHost implements SandboxRuntime {
             output.close();
             notices.startFailed(spec, StartProblem.of(spec, true, problem));
         }
+    }
+
+    private ActiveSandbox.Starter handlerOf(final String tenant) {
+        return (spec, queue, output) ->
+                new HandlerSandbox(spec, queue, output, handlers.open(spec, tenant), log).start();
     }
 
     private void watch(final SandboxSpec spec, final Metered sandbox) {

@@ -1,0 +1,25 @@
+package io.berth.worker.sandbox;
+
+import io.berth.worker.function.FunctionHandler;
+import java.io.IOException;
+import java.util.Map;
+
+/** Supplies the code of in-process functions. */
+@FunctionalInterface
+public interface HandlerSource {
+    /** Runs on the worker's thread, so it must not block. */
+    Code open(SandboxSpec spec, String tenant);
+
+    /** The code of one sandbox. Its first thread calls these methods in their order. */
+    interface Code {
+        /** Waits for the code, and returns the class loader of the sandbox's threads. */
+        ClassLoader load() throws Exception;
+
+        FunctionHandler newHandler() throws Exception;
+
+        Map<String, String> environment();
+
+        /** Releases the code, whether or not it was loaded. */
+        void close() throws IOException;
+    }
+}
