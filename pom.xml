@@ -40,6 +40,7 @@
     <module>services/event-store</module>
     <module>services/registry</module>
     <module>services/relay</module>
+    <module>proof/test-cluster</module>
     <module>ops-scripts</module>
     <module>proof/history</module>
     <module>proof/simulation</module>
@@ -125,6 +126,7 @@
       <dependency><groupId>io.berth</groupId><artifactId>authority</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>relay</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.berth</groupId><artifactId>test-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.berth</groupId><artifactId>history</artifactId><version>${project.version}</version></dependency>
@@ -397,6 +399,19 @@
       <!-- With long-tests, runs the slice "release" instead: the tests with that tag, which are too slow for every commit. -->
       <id>release-tests</id>
       <properties><berth.long>long &amp; release</berth.long></properties>
+    </profile>
+    <profile>
+      <!-- ops-scripts/release uses this for the Maven repository. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
+            <configuration><doclint>none</doclint><quiet>true</quiet><notimestamp>true</notimestamp><detectOfflineLinks>false</detectOfflineLinks></configuration>
+            <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Writes a coverage report to target/site/jacoco in each module. -->

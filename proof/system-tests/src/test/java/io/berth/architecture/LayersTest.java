@@ -92,6 +92,7 @@ class LayersTest {
             front-end     templates deployments images
             event-store   BASE client code-store event-client invoker authority cluster-node
             relay         BASE client worker front-end
+            test-cluster  BASE client code-store function-api cluster-node worker
             ops-scripts   BASE client code-store event-client http-routes catalog templates
             ops-scripts   images builds deployments isolation authority cluster-node worker front-end event-store registry
             ops-scripts   relay
