@@ -18,6 +18,7 @@ import io.berth.wire.Grant;
 import io.berth.wire.SessionCredentials;
 import java.security.MessageDigest;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -46,6 +47,7 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private final HeaderVersions versions = new HeaderVersions();
     private LoginWindow window;
     private ControlledFragmentHandler consensus;
+    private BooleanSupplier isPaused = () -> false;
     private Image requester;
     private String responseChannel = "";
 
@@ -56,8 +58,11 @@ public final class IngressGuard implements ControlledFragmentHandler {
     /**
      * Inserts this guard in front of the consensus module by reflection, as Aeron has no hook. This
      * must happen before the first election finishes.
+     *
+     * @param paused whether all messages must stay in their streams for now.
      */
-    public void install(final ConsensusModule module) {
+    public void install(final ConsensusModule module, final BooleanSupplier paused) {
+        isPaused = paused;
         final Object adapter = AeronMember.INGRESS_ADAPTER.read(AeronMember.CONDUCTOR.read(module));
         consensus =
                 ((ControlledFragmentAssembler) AeronMember.INGRESS_ASSEMBLER.read(adapter))
@@ -93,6 +98,9 @@ public final class IngressGuard implements ControlledFragmentHandler {
     @Override
     public Action onFragment(
             final DirectBuffer buffer, final int offset, final int length, final Header frame) {
+        if (isPaused.getAsBoolean()) {
+            return Action.ABORT;
+        }
         final Image image = (Image) frame.context();
         if (length < SESSION_ID + Long.BYTES || !passes(buffer, offset, length, image)) {
             return Action.CONTINUE;

@@ -23,6 +23,11 @@ import java.util.zip.ZipInputStream;
 
 /** Sends operator requests to one node. Every wait has a timeout. Thread-safe. */
 public final class ControlClient implements NodeControl {
+    /** Withdraws a preference for a leader. */
+    public static final int NO_SUCCESSOR = Integer.MAX_VALUE;
+
+    public static final String PREFER = "/prefer-leader";
+    public static final String STEP_DOWN = "/step-down";
 
     private static final int REPORT_MS = 5_000;
     private static final int WORK_MS = 30_000;
@@ -75,6 +80,16 @@ public final class ControlClient implements NodeControl {
         return RestartMode.EXIT.name().equals(ask("/restart?" + run, WORK_MS).text("mode"))
                 ? RestartMode.EXIT
                 : RestartMode.IN_PROCESS;
+    }
+
+    /** Tells the node which member is to win the next election. Nodes before release 0.5 cannot. */
+    public void preferLeader(final int successor) throws IOException {
+        ask(PREFER + "?to=" + successor, REPORT_MS);
+    }
+
+    /** Makes the leader of this term step down, and returns when its election has begun. */
+    public void stepDown(final long term, final int successor) throws IOException {
+        ask(STEP_DOWN + "?term=" + term + "&to=" + successor, WORK_MS);
     }
 
     @Override

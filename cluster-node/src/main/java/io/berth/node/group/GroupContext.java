@@ -28,6 +28,7 @@ import io.berth.node.aeron.NodeWaits;
 import io.berth.node.aeron.PatientClock;
 import io.berth.node.aeron.ReleasingIdleStrategy;
 import io.berth.node.aeron.SetupRepeater;
+import io.berth.node.aeron.StepDown;
 import io.berth.node.aeron.TermVersionCheck;
 import io.berth.node.aeron.TruncationGuard;
 import io.berth.node.member.MemberContext;
@@ -75,6 +76,7 @@ public class GroupContext extends MemberContext {
     protected final SessionLimits sessionLimits;
     private final NewLeaderGrace grace;
     private final Candidacy candidacy;
+    private final StepDown stepDown = new StepDown();
     private final MemberMover mover;
     private IngressGuard guard;
     private boolean concluded;
@@ -163,6 +165,10 @@ public class GroupContext extends MemberContext {
 
     Candidacy candidacy() {
         return candidacy;
+    }
+
+    StepDown stepDown() {
+        return stepDown;
     }
 
     public NodeIntegrity integrity() {
@@ -296,7 +302,10 @@ public class GroupContext extends MemberContext {
                         new PatientClock(
                                 new NodeClock(), configuration.failover(), patience::onCycle))
                 .clusterTimeConsumerSupplier(ignored -> this::afterCycle)
-                .random(patience.nominations(ConsensusContexts.nominationOrder(configuration)))
+                .random(
+                        patience.nominations(
+                                candidacy.nominations(
+                                        ConsensusContexts.nominationOrder(configuration))))
                 .errorHandler(truncation.errors(patience.errors(errorHandler)));
     }
 
@@ -310,15 +319,17 @@ public class GroupContext extends MemberContext {
     }
 
     void installHooks(final ConsensusModule module) {
-        guard.install(module);
+        stepDown.install(module);
+        guard.install(module, stepDown::pausesIngress);
         grace.install(module);
         candidacy.install(module);
         mover.install(module);
-        ConsensusGuard.install(module, configuration.memberList());
+        ConsensusGuard.install(module, configuration.memberList(), stepDown);
     }
 
     private void afterCycle(final long nowNs) {
         candidacy.afterCycle(nowNs);
+        stepDown.afterCycle(nowNs);
         mover.afterCycle();
     }
 

@@ -4,6 +4,7 @@ import io.berth.concurrent.BackgroundThread;
 import io.berth.control.ControlChannel;
 import io.berth.control.ControlRoute;
 import io.berth.control.Fields;
+import io.berth.node.aeron.StepDown;
 import io.berth.node.member.NodeOperations;
 import io.berth.node.storage.DiskSpace;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class LeaderHandover implements AutoCloseable {
                 ctx.candidacy().reluctant(free < needed);
                 if (policy.stepsDown(
                         System.nanoTime(), operations.status().isLeader(), free, needed)) {
-                    ctx.candidacy().stepDown();
+                    ctx.stepDown().request(StepDown.ANY_MEMBER);
                 }
             } while (!thread.pause(INTERVAL_MS));
         }

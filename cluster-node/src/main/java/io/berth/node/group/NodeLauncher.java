@@ -215,6 +215,7 @@ public final class NodeLauncher {
             context.integrity().serve(control::route, control::openRoute);
             member.serve(context, control);
             control.openRoute(LeaderHandover.PATH, LeaderHandover.route(context, member));
+            new SuccessionRoutes(context).addTo(control);
             log(out, "ready");
             out.flush();
             awaitEnd();

@@ -12,6 +12,7 @@ import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.berth.node.aeron.StepDown;
 import io.berth.node.member.MemberList;
 import io.berth.node.member.RosterFile;
 import io.berth.transport.AeronMember;
@@ -48,12 +49,15 @@ public final class ConsensusGuard implements FragmentHandler {
      * Inserts a guard by reflection, as Aeron has no hook. This must happen before the first
      * election.
      */
-    public static void install(final ConsensusModule module, final MemberList members) {
+    public static void install(
+            final ConsensusModule module, final MemberList members, final StepDown stepDown) {
         final Object adapter =
                 AeronMember.CONSENSUS_ADAPTER.read(AeronMember.CONDUCTOR.read(module));
         AeronMember.CONSENSUS_ASSEMBLER.write(
                 adapter,
-                new FragmentAssembler(new ConsensusGuard(members, (FragmentHandler) adapter)));
+                new FragmentAssembler(
+                        new ConsensusGuard(
+                                members, stepDown.listeningTo((FragmentHandler) adapter))));
     }
 
     @Override

@@ -31,6 +31,7 @@ public enum AeronMember {
     CONDUCTOR(CONSENSUS, "cluster.ConsensusModule", "ConsensusModuleAgent conductor"),
     ACTIVE_MEMBERS(CONSENSUS, Owners.AGENT, "ClusterMember[] activeMembers"),
     THIS_MEMBER(CONSENSUS, Owners.AGENT, "ClusterMember thisMember"),
+    LEADER_MEMBER(CONSENSUS, Owners.AGENT, "ClusterMember leaderMember"),
     TIME_OF_LAST_LOG_UPDATE(CONSENSUS, Owners.AGENT, "long timeOfLastLogUpdateNs"),
     INGRESS_ADAPTER(CONSENSUS, Owners.AGENT, "IngressAdapter ingressAdapter"),
     CONSENSUS_ADAPTER(CONSENSUS, Owners.AGENT, "ConsensusAdapter consensusAdapter"),

@@ -38,7 +38,7 @@ public class ConnectOptions {
             paramLabel = "HOST:PORT,…",
             description = {
                 "Client endpoints of the nodes, as 'berth cluster status' prints them. Not needed for a local cluster "
-                        + "(default: the variable BERTH_INGRESS)."
+                        + "(default: the variable BERTH_INGRESS, except for run, soak, replay and failover)."
             })
     private String ingress;
 

@@ -22,8 +22,24 @@ public final class Digests {
      */
     public static boolean markAndCompare(
             final AdminSession cell, final ClusterNodes cluster, final Duration limit) {
+        return markAndCompare(cell, cluster, cluster.ids(), limit);
+    }
+
+    /** Compares only the nodes with these IDs. */
+    public static boolean markAndCompare(
+            final AdminSession cell,
+            final ClusterNodes cluster,
+            final List<Integer> ids,
+            final Duration limit) {
         final DigestMarkInfo mark = cell.markDigest();
-        return cluster.await(limit, () -> allEqual(cluster.views(), mark));
+        return cluster.await(
+                limit,
+                () ->
+                        allEqual(
+                                cluster.views().stream()
+                                        .filter(view -> ids.contains(view.node()))
+                                        .toList(),
+                                mark));
     }
 
     /**

@@ -57,7 +57,7 @@ public final class RollingRestart {
                 failWhenIncomplete();
             }
             final Integer node = next(left);
-            restarted.add(restart(node));
+            restarted.add(restart(node, cluster.ids()));
             left.remove(node);
         }
         final Map<String, Object> report = new LinkedHashMap<>();
@@ -72,7 +72,8 @@ public final class RollingRestart {
         return left.stream().filter(node -> node != leader).findFirst().orElse(leader);
     }
 
-    private Map<String, Object> restart(final int node) {
+    /** Restarts one node, and compares the digests of the given nodes. */
+    Map<String, Object> restart(final int node, final List<Integer> compared) {
         final String name = "node-" + node;
         final String role = cluster.view(node).role();
         progress.accept("restarting " + name + " (" + role + ")");
@@ -89,7 +90,7 @@ public final class RollingRestart {
                     return cluster.isCaughtUp(node, committed);
                 });
         final long catchUpMs = millisSince(startNs);
-        compareDigests(name);
+        compareDigests(name, compared);
         progress.accept(
                 "%s stopped after %s ms, has caught up after %s ms, and has the same state as the other nodes"
                         .formatted(name, stopMs, catchUpMs));
@@ -101,10 +102,10 @@ public final class RollingRestart {
         return map;
     }
 
-    private void compareDigests(final String name) {
+    private void compareDigests(final String name, final List<Integer> compared) {
         final boolean equal;
         try (AdminSession cell = AdminSession.connect(cluster.handle())) {
-            equal = Digests.markAndCompare(cell, cluster, limits.digests());
+            equal = Digests.markAndCompare(cell, cluster, compared, limits.digests());
         }
         if (!equal) {
             throw new Failure(

@@ -48,6 +48,8 @@ import picocli.CommandLine.Option;
     ClusterCommand.StatusCommand.class,
     CheckNetworkCommand.class,
     ClusterCommand.SnapshotCommand.class,
+    NodeCommands.StepDownCommand.class,
+    NodeCommands.RestartCommand.class,
     ClusterCommand.RollingRestartCommand.class,
     ClusterCommand.SkipEntryCommand.class,
     ClusterCommand.StopCommand.class,
@@ -129,30 +131,7 @@ public final class ClusterCommand {
                 "Each worker is drained first. A process that cannot be restarted safely keeps running, and is named in a warning."
             })
     static final class RollingRestartCommand extends NodesCommand implements ChangesCluster {
-        @Option(
-                names = "--stop-timeout",
-                paramLabel = "DURATION",
-                defaultValue = "20s",
-                description =
-                        "How long a process may take to stop. A local one is then killed; for a remote one the command aborts "
-                                + "(default: ${DEFAULT-VALUE}).")
-        private Duration stop;
-
-        @Option(
-                names = "--catch-up-timeout",
-                paramLabel = "DURATION",
-                defaultValue = "2m",
-                description =
-                        "How long a restarted process may take to catch up (default: ${DEFAULT-VALUE}).")
-        private Duration catchUp;
-
-        @Option(
-                names = "--digest-timeout",
-                paramLabel = "DURATION",
-                defaultValue = "30s",
-                description =
-                        "How long to wait for equal digests after a node has caught up (default: ${DEFAULT-VALUE}).")
-        private Duration digests;
+        @Mixin private RestartOptions restart;
 
         @Option(
                 names = "--drain-timeout",
@@ -170,7 +149,7 @@ public final class ClusterCommand {
         @Override
         Map<String, ?> handle(final ClusterNodes cluster) {
             final long startNs = System.nanoTime();
-            final RollingRestart.Limits limits = new RollingRestart.Limits(stop, catchUp, digests);
+            final RollingRestart.Limits limits = restart.limits();
             final Map<String, Object> report =
                     new RollingRestart(cluster, limits, out::println).run();
             out.printf(
