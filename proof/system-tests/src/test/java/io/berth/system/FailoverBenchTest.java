@@ -38,7 +38,8 @@ class FailoverBenchTest {
                         "dev",
                         1,
                         Map.of(),
-                        null);
+                        null,
+                        FailoverSettings.Means.SIGNAL);
         try (FailoverBench bench =
                 new FailoverBench(settings, new ProgressLine(System.out, false))) {
             final FailoverReport report = bench.run();

@@ -3,6 +3,7 @@ package io.berth.proof.balance;
 import io.berth.proof.front.Turn;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.load.BackgroundLoad;
+import io.berth.proof.load.EchoCalls;
 import io.berth.proof.load.EchoScript;
 import io.berth.proof.load.HttpLoadTarget;
 import io.berth.proof.load.LoadCall;
@@ -48,9 +49,9 @@ final class OpenLoopCallers {
         final HttpLoadTarget target =
                 new HttpLoadTarget(
                         new InetSocketAddress(url.getHost(), url.getPort()),
+                        null,
                         connections,
-                        functions,
-                        payloadBytes,
+                        new EchoCalls(functions, payloadBytes),
                         DEADLINE);
         try (BackgroundLoad load = new BackgroundLoad(arrivals, target, DEADLINE, ended::add)) {
             bed.pass(Duration.ofSeconds(seconds).dividedBy(5));

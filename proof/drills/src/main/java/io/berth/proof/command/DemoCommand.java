@@ -5,8 +5,10 @@ import io.berth.errors.Failure;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
+import io.berth.ops.output.JsonReport;
 import io.berth.proof.demo.Demo;
 import io.berth.proof.demo.DemoReport;
+import io.berth.proof.output.PlotFile;
 import io.berth.proof.trace.AzureTraceReader;
 import io.berth.proof.trace.ReplayPlan;
 import io.berth.proof.trace.ReplaySettings;
@@ -23,6 +25,7 @@ import picocli.CommandLine.Option;
             "Replays a real cloud's load on a local cluster and kills the leader, then all nodes.",
             "Starts nodes and workers on this machine and replays part of a public trace. Kills"
                     + " the leader halfway, restarts it, and accounts for every invocation."
+                    + " Beside it, measures a warm call, a replicated decision and a bare round trip."
                     + " Then kills all nodes for 10 s under a steady load, and reports what was"
                     + " served. Takes about 90 s, and removes the cluster afterwards.",
             "Exits with 1 if an invocation is lost, a slot is granted twice, the nodes' digests"
@@ -77,6 +80,12 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
             description = "Failover timeouts: default or fast (default: ${DEFAULT-VALUE}).")
     private String failoverProfile;
 
+    @Option(
+            names = "--plot",
+            paramLabel = "FILE",
+            description = "Also plot the latency around the kill to FILE, .png or .svg.")
+    private Path plot;
+
     @Option(names = "--no-kill", hidden = true, description = "Do not kill any node.")
     private boolean noKill;
 
@@ -91,6 +100,9 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
 
     @Override
     protected void execute() {
+        PlotFile.checkEnding(plot);
+        JsonReport.checkWritable(plot);
+        Checks.check(plot == null || !noKill, "--plot needs the kill: omit --no-kill");
         final ReplayPlan plan = plan();
         final Demo demo = new Demo(plan, failoverProfile, !noKill, keep, out, output.progress());
         final DemoReport report;
@@ -99,6 +111,9 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
         }
         report.print(out);
         writeJson(report.toMap());
+        if (plot != null) {
+            report.probes().kill().plot().write(plot);
+        }
         if (!report.holds()) {
             throw new Failure("the demo failed: " + report.complaint());
         }

@@ -5,8 +5,10 @@ import io.berth.errors.Failure;
 import io.berth.errors.UserError;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.cli.Checks;
+import io.berth.ops.cli.ConnectOptions;
 import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.local.Signal;
+import io.berth.ops.output.Choices;
 import io.berth.ops.output.JsonReport;
 import io.berth.proof.failover.FailoverBench;
 import io.berth.proof.failover.FailoverPlot;
@@ -16,17 +18,21 @@ import io.berth.proof.output.PlotFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code berth failover}. */
 @Command(
         name = "failover",
         description = {
-            "Kills or pauses nodes of a new local cluster under load, and measures the effect on clients.",
+            "Takes nodes away under load, and measures the effect on clients.",
+            "By default, it kills or pauses the nodes of a new local cluster. With --dir or --ingress, it measures a running cluster with step-downs or restarts, using temporary synthetic functions.",
             "Each round waits for a healthy cluster, sends a signal to a node, and restarts the"
                     + " node (or resumes it after --stall). It then waits until all nodes have the"
                     + " same state. The reported gap is the longest time in which calls waited but"
@@ -44,7 +50,7 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
     private static final Duration LONGEST_STALL = Duration.ofMinutes(5);
 
     @Option(
-            names = "--kills",
+            names = {"--kills", "--rounds"},
             paramLabel = "N",
             description = "Number of rounds, 0 to 10000 (default: 5; 0 with --soak).")
     private Integer kills;
@@ -133,6 +139,17 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
             description = "Keep logs and data in this directory.")
     private Path keep;
 
+    @Option(
+            names = "--by",
+            paramLabel = "signal|step-down|restart",
+            description =
+                    "What a round does: send --signal, or act like 'berth cluster step-down' or 'berth cluster restart' (default: signal; step-down for a running cluster).")
+    private String by;
+
+    @Spec private CommandSpec failover;
+
+    @Mixin private ConnectOptions connection;
+
     @Mixin private BookingOptions bookings;
 
     @Override
@@ -143,7 +160,12 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
         final FailoverBench bench = new FailoverBench(settings, output.progress());
         final FailoverReport report;
         try (Cleanup cleanup = new Cleanup("berth-end-failover", bench::close)) {
-            report = bench.run();
+            if (connection.isGiven()) {
+                nameCell(connection.name());
+                report = bench.runOn(connection.nodes(), connection.timeout());
+            } else {
+                report = bench.run();
+            }
         }
         report.print(out);
         writeJson(report.toMap());
@@ -174,6 +196,7 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
         return FailoverSettings.of(
                 s -> {
                     s.strikes = rounds;
+                    s.means = means();
                     s.signal = strike;
                     s.target = target();
                     s.stall = stall;
@@ -186,6 +209,52 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
                     s.nodeProperties = nodeProperties;
                     s.directory = keep;
                 });
+    }
+
+    private FailoverSettings.Means means() {
+        connection.typedOnly();
+        final FailoverSettings.Means means =
+                by == null
+                        ? connection.isGiven()
+                                ? FailoverSettings.Means.STEP_DOWN
+                                : FailoverSettings.Means.SIGNAL
+                        : Choices.find(FailoverSettings.Means.class, by)
+                                .orElseThrow(
+                                        () ->
+                                                new UserError(
+                                                        "--by is signal, step-down or restart, not "
+                                                                + by));
+        if (connection.isGiven()) {
+            Checks.check(
+                    means != FailoverSettings.Means.SIGNAL,
+                    "the nodes of a running cluster get no signals: use --by step-down or --by restart");
+            refuse(
+                    List.of(
+                            "--profile",
+                            "--threads",
+                            "--snapshot-every",
+                            "--node-property",
+                            "--keep"),
+                    " applies only to a new cluster: omit --dir and --ingress");
+        }
+        if (means != FailoverSettings.Means.SIGNAL) {
+            refuse(
+                    List.of("--signal", "--stall"),
+                    " applies only to --by signal, on a new cluster");
+        }
+        Checks.check(
+                means != FailoverSettings.Means.STEP_DOWN
+                        || target() == FailoverSettings.Target.LEADER,
+                "only the leader can step down: omit --target, or use --by restart");
+        return means;
+    }
+
+    private void refuse(final List<String> options, final String why) {
+        options.forEach(
+                option ->
+                        Checks.check(
+                                !failover.commandLine().getParseResult().hasMatchedOption(option),
+                                option + why));
     }
 
     private FailoverSettings.Target target() {

@@ -10,33 +10,66 @@ import io.berth.ops.cli.ReportingCommand;
 import io.berth.ops.output.JsonReport;
 import io.berth.proof.load.EchoScript;
 import io.berth.proof.output.PlotFile;
+import io.berth.proof.soak.OwnFunction;
 import io.berth.proof.soak.SoakPlot;
 import io.berth.proof.soak.SoakResult;
 import io.berth.proof.soak.SoakSettings;
 import io.berth.proof.soak.SoakTool;
+import io.berth.proof.soak.Threshold;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code berth soak}. */
 @Command(
         name = "soak",
         description = {
-            "Invokes synthetic functions through the real client, for as long as you like, and reports latencies.",
-            "With --runtime, invokes Node or Python functions over HTTP instead.",
+            "Invokes functions at a fixed rate, for as long as you like, and reports latencies.",
+            "With --function or --url, calls a function of yours over Aeron or HTTP. Otherwise it creates synthetic functions, or with --runtime Node or Python functions.",
             "The load is open loop: latency counts from each call's scheduled start, which avoids"
                     + " coordinated omission. Reports the time to placement and to the result,"
-                    + " separately for warm and cold calls, and prints a line every minute.",
+                    + " separately for warm, cold, booked and logged calls, and prints a line every minute.",
             "On a local cluster, also watches each process's memory, file handles, shared memory,"
                     + " threads, files, counters and garbage collections.",
-            "Exits with 1 if a call has no known outcome, too few calls complete, or a process's"
+            "Exits with 1 if a call has no known outcome, too few calls complete, a --threshold is exceeded, or a process's"
                     + " resource use keeps growing."
         })
 public final class SoakCommand extends ReportingCommand implements ProofCommand {
+    private static final List<String> ONLY_FOR_TEMPORARY =
+            List.of(
+                    "--start",
+                    "--runtime",
+                    "--functions",
+                    "--zipf",
+                    "--tenants",
+                    "--cold-ratio",
+                    "--payload-bytes",
+                    "--run-time",
+                    "--start-up",
+                    "--keep-alive",
+                    "--history");
+
+    @Spec private CommandSpec soak;
+
     @Mixin private SoakLoadOptions load;
+
+    @Mixin private SoakFunctionOptions function;
+
+    @Option(
+            names = "--threshold",
+            paramLabel = "[CALLS:]PERCENTILE=DURATION",
+            description = {
+                "Fail if a percentile of the total latency is higher, such as p99=5ms or max=1s; repeatable.",
+                "CALLS is warm, cold, queued, booked or logged, or decision for the time to placement of warm logged calls."
+            })
+    private List<String> thresholds = new ArrayList<>();
 
     @Option(
             names = "--runtime",
@@ -84,8 +117,7 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
             paramLabel = "FILE",
             description = {
                 "Write total latencies in microseconds as an HdrHistogram percentile distribution."
-                        + " Also writes files with the suffixes -warm, -cold, -queued and"
-                        + " -placement."
+                        + " Also writes files with the suffixes -warm, -cold, -queued, -booked, -logged and -placement."
             })
     private Path hgrm;
 
@@ -93,8 +125,8 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
             names = "--hlog",
             paramLabel = "FILE",
             description = {
-                "Write an HdrHistogram interval log in nanoseconds, tagged total and placement."
-                        + " Intervals are 1 s, or 10 s in runs longer than an hour."
+                "Write an HdrHistogram interval log in nanoseconds, tagged total, placement, booked and logged."
+                        + " Intervals are exactly 1 s, or 10 s in runs longer than an hour."
             })
     private Path hlog;
 
@@ -139,11 +171,21 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
         JsonReport.checkWritable(percentiles);
         load.check();
         connection.typedOnly();
-        cluster.check(connection.isLocal());
+        final OwnFunction own = function.own();
+        for (final String option : ONLY_FOR_TEMPORARY) {
+            Checks.check(
+                    own == null || !soak.commandLine().getParseResult().hasMatchedOption(option),
+                    option
+                            + " is for the test's temporary functions, and cannot be combined with --function or --url");
+        }
+        final boolean hasOnlyUrl = own != null && own.url() != null && !connection.isGiven();
+        cluster.check(connection.isLocal() && !hasOnlyUrl);
         final SoakSettings settings =
                 SoakSettings.of(
                         s -> {
-                            s.schedule = load.schedule();
+                            s.own = own;
+                            s.thresholds = thresholds.stream().map(Threshold::parse).toList();
+                            s.schedule = load.schedule(own != null);
                             s.ratePerSecond = load.rate;
                             s.warmUp = load.warmUp;
                             s.length = load.length;
@@ -158,7 +200,17 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
                             s.script = script();
                             s.maintenance = cluster.maintenance(load);
                         });
-        final SoakResult result = cluster.starts() ? onOwn(settings) : onRunning(settings);
+        Checks.check(
+                !settings.isOverHttp()
+                        || settings.thresholds().stream()
+                                .allMatch(
+                                        one ->
+                                                own == null
+                                                        ? !one.needsRoutes()
+                                                        : "all".equals(one.calls())),
+                "HTTP does not show how a call was placed: give --threshold without CALLS");
+        final SoakResult result =
+                cluster.starts() ? onOwn(settings) : onRunning(settings, hasOnlyUrl);
         result.print(out);
         writeJson(result.toMap());
         if (hgrm != null) {
@@ -191,10 +243,12 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
         return EchoScript.valueOf(name);
     }
 
-    private SoakResult onRunning(final SoakSettings settings) {
-        final ClusterHandle handle = connection.handle();
-        nameCell(connection.name());
-        final SoakTool tool = new SoakTool(settings, connection.localCluster(), output.progress());
+    private SoakResult onRunning(final SoakSettings settings, final boolean hasOnlyUrl) {
+        final ClusterHandle handle = hasOnlyUrl ? null : connection.handle();
+        nameCell(hasOnlyUrl ? settings.own().url().getAuthority() : connection.name());
+        final SoakTool tool =
+                new SoakTool(
+                        settings, hasOnlyUrl ? null : connection.localCluster(), output.progress());
         try (Cleanup cleanup = new Cleanup("berth-end-soak", tool::close)) {
             return tool.run(handle, connection.timeout());
         }

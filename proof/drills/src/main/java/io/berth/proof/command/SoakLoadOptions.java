@@ -139,7 +139,8 @@ final class SoakLoadOptions {
         }
     }
 
-    SoakSchedule schedule() {
+    /** {@code isDeployed} is whether all calls go to one function that exists already. */
+    SoakSchedule schedule(final boolean isDeployed) {
         final RateShape shape =
                 Checks.valid(() -> new RateShape(rate, warmUp, length, ramp(), bursts()));
         final int cold = SoakTool.coldFunctions(shape.peakRate(), coldRatio);
@@ -151,10 +152,12 @@ final class SoakLoadOptions {
                         + " limit of 100000");
         final FunctionMix mix =
                 zipf == null
-                        ? FunctionMix.inTurn(functions)
+                        ? FunctionMix.inTurn(isDeployed ? 1 : functions)
                         : FunctionMix.zipf(functions, zipf, seed);
         return new SoakSchedule(
-                shape, cold == 0 ? mix : mix.withCold(coldRatio, cold), runTime.toNanos());
+                shape,
+                cold == 0 ? mix : mix.withCold(coldRatio, cold),
+                isDeployed ? 0 : runTime.toNanos());
     }
 
     private RateShape.Ramp ramp() {

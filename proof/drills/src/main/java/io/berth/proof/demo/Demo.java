@@ -9,11 +9,11 @@ import io.berth.ops.output.ProgressLine;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.RecordedLimits;
 import io.berth.proof.load.BackgroundLoad;
+import io.berth.proof.load.CallLog;
 import io.berth.proof.load.ClientLoadTarget;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.load.PlacementGap;
 import io.berth.proof.replay.PlanSchedule;
-import io.berth.proof.trace.CpuMix;
 import io.berth.proof.trace.ReplayPlan;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -90,23 +90,21 @@ public final class Demo extends Harness {
         final PlacementGap gap = new PlacementGap();
         final ClientLoadTarget target = connect(CALL_DEADLINE, "", List.of());
         plan.functions().forEach(function -> target.function(function.tenant(), function.name()));
-        load = own(new BackgroundLoad(schedule, target, CALL_DEADLINE, tally.andThen(gap)));
+        final CallProbes probes = own(new CallProbes(this));
+        final CallLog calls = new CallLog();
+        load =
+                own(
+                        new BackgroundLoad(
+                                schedule,
+                                target,
+                                CALL_DEADLINE,
+                                tally.andThen(gap).andThen(calls)));
         final long startNs = load.startNs();
         sampledNs = startNs;
-        long gapNs = 0;
-        try {
-            if (kills) {
-                awaitLoad("half of the load", () -> isPast(startNs + plan.lengthNs() / 2));
-                final long killNs = killLeader();
-                awaitLoad("the end of the load", load::isOver);
-                gapNs = gap.longestNs(killNs, killNs + GAP_WINDOW_NS);
-            } else {
-                awaitLoad("the end of the load", load::isOver);
-            }
-            load.failIfBroken();
-        } finally {
-            progress.clear();
-        }
+        final Long killNs = replay(probes);
+        final long gapNs = killNs == null ? 0 : gap.longestNs(killNs, killNs + GAP_WINDOW_NS);
+        final ProbeReport probed = probes.finish(killNs);
+        probes.close();
         // The workers' reports of the last calls reach the log a moment after the results arrive.
         awaitQuiet(SETTLE_LIMIT);
         final CellStatus status = operator().status();
@@ -127,7 +125,25 @@ public final class Demo extends Harness {
                 NODES,
                 WORKERS,
                 evenness,
-                outage);
+                outage,
+                probed,
+                ColdStarts.of(calls, startNs));
+    }
+
+    /** Waits for the end of the load. Returns when the leader was killed, or null if it was not. */
+    private Long replay(final CallProbes probes) {
+        try {
+            awaitLoad("half of the load", () -> isPast(load.startNs() + plan.lengthNs() / 2));
+            final Long killNs = kills ? killLeader() : null;
+            probes.beginCalm();
+            awaitLoad("the end of the load", load::isOver);
+            load.failIfBroken();
+            // A short replay may be over before the killed node has returned.
+            await("enough calm samples", probes::hasSamples);
+            return killNs;
+        } finally {
+            progress.clear();
+        }
     }
 
     private void awaitLoad(final String what, final BooleanSupplier condition) {
@@ -162,32 +178,15 @@ public final class Demo extends Harness {
     private void describePlan(final int cores) {
         final int factor = plan.settings().factor();
         out.printf(
-                "replaying %d minutes of the 2019 Azure Functions trace (from"
-                        + " minute %d of the day) at %d times its speed:%n",
+                "replaying %d minutes of the 2019 Azure Functions trace, from minute %d, at %d times its speed:%n",
                 plan.settings().minutes(), plan.settings().fromMinute(), factor);
         out.printf(
-                "  %d invocations of %d functions in %d s; run times, timeouts,"
-                        + " start-up and keep-alive are shortened to match%n",
+                "  %d calls of %d synthetic functions in %d s, on workers with %d simulated cores each; seed %d%n",
                 plan.size(),
                 plan.functions().size(),
-                TimeUnit.NANOSECONDS.toSeconds(plan.lengthNs()));
-        out.printf(
-                "  arrivals are random (Poisson) at the trace's rate for each"
-                        + " minute;%n  run times are sampled from the trace's percentiles;"
-                        + " seed %d%n",
+                TimeUnit.NANOSECONDS.toSeconds(plan.lengthNs()),
+                cores,
                 plan.settings().seed());
-        out.printf(
-                "  runs are capped at %d s of trace time (%d ms here), which shortened %d runs;"
-                        + " keep-alive %d s, start-up %d ms of trace time%n",
-                plan.settings().runCapMs() / 1_000,
-                plan.settings().runCapMs() / factor,
-                plan.cappedRuns(),
-                plan.settings().keepAliveMs() / 1_000,
-                plan.settings().startUpMs());
-        out.printf(
-                "  CPU load is simulated: each worker reports %d cores, and calls"
-                        + " report CPU use without consuming any;%n  %s%n",
-                cores, CpuMix.DESCRIPTION);
     }
 
     /** Kills the leader, restarts it after the election, and returns the time of the kill. */

@@ -1,7 +1,9 @@
 package io.berth.proof.demo;
 
+import io.berth.history.Promise;
 import io.berth.ops.output.Machine;
 import io.berth.proof.harness.Soundness;
+import io.berth.proof.load.LatencySummary;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.output.FailedChecks;
 import io.berth.schemas.protocol.PlacementKind;
@@ -19,6 +21,7 @@ import java.util.Map;
  * @param soundness the checks of the cluster at the end.
  * @param evenness how evenly the workers' modelled CPUs were loaded.
  * @param outage the calls without any node, which are not part of the replay's counts.
+ * @param probes the empty calls beside the replay, which are not part of them either.
  */
 public record DemoReport(
         int invocations,
@@ -29,7 +32,9 @@ public record DemoReport(
         int nodes,
         int workers,
         Evenness evenness,
-        OutageReport outage) {
+        OutageReport outage,
+        ProbeReport probes,
+        ColdStarts coldStarts) {
     private static final double LEAST_COMPLETED = 0.995;
 
     private int unanswered() {
@@ -56,7 +61,10 @@ public record DemoReport(
 
     private FailedChecks failedChecks() {
         return soundness
-                .addTo(new FailedChecks().none(lost(), "invocations are lost"))
+                .addTo(
+                        new FailedChecks()
+                                .none(lost(), "invocations are lost")
+                                .none(probes.failed(), "empty calls have failed"))
                 .unless(
                         invocations > 0 && tally.completed() >= LEAST_COMPLETED * invocations,
                         "only %s of %s invocations completed"
@@ -87,22 +95,82 @@ public record DemoReport(
         map.put("workers", workers);
         map.put("modelledLoad", evenness.toMap());
         map.put("outage", outage);
+        map.put("probes", probes.toMap());
+        map.put("coldStartWaits", coldStarts.toMap());
         return map;
     }
 
+    /** Prints the report, which fits a terminal of 100 columns and 24 lines. */
     public void print(final PrintStream out) {
         out.println();
-        line(out, "invocations", "%d on %d nodes and %d workers", invocations, nodes, workers);
+        line(out, "LATENCY", "%9s %9s", "p50", "p99");
+        latency(
+                out,
+                "bare round trip",
+                probes.roundTrip(),
+                "one UDP datagram over loopback, and one back");
+        latency(
+                out,
+                "warm call",
+                probes.warmCall(),
+                "an empty function on a worker, and its result");
+        latency(
+                out,
+                "decision",
+                probes.decision(),
+                "a placement, replicated to a majority of " + nodes + " nodes");
+        latency(
+                out,
+                "cold start",
+                coldStarts.later(),
+                coldStarts.later().count() + " calls waited for a simulated start");
+        latency(
+                out,
+                "  in the first " + ColdStarts.OPENING_S + " s",
+                coldStarts.opening(),
+                coldStarts.opening().count() + " queued, as all functions began without a sandbox");
+        if (probes.kill() != null) {
+            line(
+                    out,
+                    "KILLED LEADER",
+                    "decisions paused for %d ms, and warm calls for %d ms",
+                    probes.kill().decisionGapMs(),
+                    probes.kill().warmGapMs());
+            final String[] legend = {
+                "x  logged call", ".  warm call", "*  both", "worst of each 50 ms"
+            };
+            int row = 0;
+            for (final String text : probes.kill().plot().lines()) {
+                out.println(row < legend.length ? "%-74s%s".formatted(text, legend[row]) : text);
+                row++;
+            }
+        }
+        if (outage.lengthMs() > 0) {
+            line(
+                    out,
+                    "NO NODE FOR " + outage.lengthMs() / 1_000 + " s",
+                    "%d of %d warm calls were served; %d of %d cold ones were rejected",
+                    outage.warmServed(),
+                    outage.warmCalls(),
+                    outage.coldRefused(),
+                    outage.coldCalls());
+        }
+        printChecks(out);
+    }
+
+    private void printChecks(final PrintStream out) {
         line(
                 out,
-                "completed",
-                "%d (%.2f %%)",
+                "REPLAY",
+                "%d of %d calls completed, %.1f %% of them warm; %d rejected%s, %d failed",
                 tally.completed(),
-                100.0 * tally.completed() / Math.max(1, invocations));
-        line(out, "rejected", "%s", tally.rejected() == 0 ? "0" : tally.rejectedByReason());
-        if (tally.functionErrors() > 0) {
-            line(out, "function errors", "%d", tally.functionErrors());
-        }
+                invocations,
+                100 * tally.warmRate(),
+                tally.rejected(),
+                tally.rejected() == 0 ? "" : " " + tally.rejectedByReason(),
+                tally.functionErrors());
+        line(out, "worker load", "%s", evenness.loadsText());
+        line(out, "imbalance", "%s", evenness.unevenText());
         line(
                 out,
                 "lost",
@@ -110,58 +178,50 @@ public record DemoReport(
                 lost(),
                 unanswered(),
                 tally.lostEnds());
-        line(out, "granted twice", "%d", soundness.doubleGranted());
         line(
                 out,
-                "warm calls",
-                "%.1f %%, %d cold starts",
-                100 * tally.warmRate(),
-                tally.placed(PlacementKind.COLD));
-        line(
-                out,
-                "time to place",
-                "%s  (p50 / p99 / p99.9 / max, from each call's scheduled start)",
-                tally.placement().toText());
-        line(out, "total latency", "%s  (run time included)", tally.total().toText());
-        line(out, "worker load", "%s", evenness.loadsText());
-        line(out, "imbalance", "%s", evenness.unevenText());
-        line(
-                out,
-                "leader kills",
-                leaderKills == 0 ? "0" : "%d; placements paused for %d ms",
-                leaderKills,
-                failoverGapMs);
-        printOutage(out);
+                "ran twice",
+                "%d; slots granted twice: %d",
+                soundness.history().byPromise().getOrDefault(Promise.AT_MOST_ONCE, 0L),
+                soundness.doubleGranted());
+        line(out, "checked", "%s", soundness.history().toText());
         line(
                 out,
                 "state digests",
                 soundness.digestsEqual()
                         ? "equal on all nodes"
                         : "not confirmed equal on all nodes");
-        out.println("  " + soundness.history().toText());
         line(out, "machine", "%s", Machine.describe());
     }
 
-    private void printOutage(final PrintStream out) {
-        if (outage.lengthMs() > 0) {
+    private static void latency(
+            final PrintStream out,
+            final String name,
+            final LatencySummary latencies,
+            final String what) {
+        if (latencies.count() > 0) {
             line(
                     out,
-                    "without nodes",
-                    "%d of %d further calls of warm functions were served in %d s",
-                    outage.warmServed(),
-                    outage.warmCalls(),
-                    outage.lengthMs() / 1_000);
-            line(
-                    out,
-                    "",
-                    "%d of %d calls of a cold function were refused: a cold start needs a leader",
-                    outage.coldRefused(),
-                    outage.coldCalls());
+                    name,
+                    "%9s %9s   %s",
+                    time(latencies.percentileUs(50)),
+                    time(latencies.percentileUs(99)),
+                    what);
         }
     }
 
+    private static String time(final long us) {
+        return us < 1_000
+                ? us + " us"
+                : String.format(Locale.ROOT, us < 10_000 ? "%.1f ms" : "%.0f ms", us / 1e3);
+    }
+
+    /** Prints a line, which is indented unless its name is a heading in capitals. */
     private static void line(
             final PrintStream out, final String name, final String format, final Object... values) {
-        out.printf("  %-16s %s%n", name, String.format(Locale.ROOT, format, values));
+        out.printf(
+                "%-20s%s%n",
+                Character.isUpperCase(name.charAt(0)) ? name : "  " + name,
+                String.format(Locale.ROOT, format, values));
     }
 }

@@ -1,12 +1,15 @@
 package io.berth.proof.failover;
 
 import io.berth.client.FunctionSettings;
+import io.berth.ops.admin.AdminSession;
+import io.berth.ops.local.ClusterNodes;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.SandboxCount;
 import io.berth.proof.harness.Soundness;
 import io.berth.proof.load.BackgroundLoad;
+import io.berth.proof.load.ClientLoadTarget;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.load.OpenEndedRate;
 import io.berth.proof.load.PlacementGap;
@@ -15,14 +18,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Kills or pauses one node after another under open-loop load, and measures the effect on clients
- * and whether any call is lost.
+ * Takes one node after another away under open-loop load, and measures the effect on clients and
+ * whether any call is lost.
  */
 public final class FailoverBench extends Harness {
-    private static final String TENANT = "failover";
+    private static final String TENANT = "berth-failover";
     private static final int FUNCTIONS = 10;
     private static final int CONCURRENCY = 100_000;
     private static final Duration RUN_TIME = Duration.ofMillis(1);
@@ -47,6 +52,7 @@ public final class FailoverBench extends Harness {
         this.progress = progress;
     }
 
+    /** Measures a new local cluster. */
     public FailoverReport run() {
         final LocalClusterContext context =
                 newCluster()
@@ -61,12 +67,22 @@ public final class FailoverBench extends Harness {
         settings.nodeProperties().forEach(context::nodeProperty);
         start(context);
         supervise();
-        final BackgroundLoad load = startLoad();
+        setTenant(TENANT, CONCURRENCY);
+        functions().forEach(this::createFunction);
+        final BackgroundLoad load = startLoad(connect(DEADLINE, TENANT, List.of()));
         load.awaitFlowing(WARM_UP, LIMIT);
         final SandboxCount sandboxes = SandboxCount.of(cluster());
         try (ElectionTimer watch = new ElectionTimer(cluster()).start()) {
-            final long explained = strikeRounds(load, watch);
-            stayCalm(load, watch);
+            final long explained =
+                    runRounds(
+                            settings.means() == FailoverSettings.Means.SIGNAL
+                                    ? new FailoverRounds(settings, this, load, gap, watch)::round
+                                    : new PlannedRounds(settings, this, cluster(), load, gap)
+                                            ::round);
+            stayCalm(
+                    load,
+                    watch::terms,
+                    () -> cluster().failIfEnded(cluster().processes().toList()));
             final int open = load.stop();
             final Soundness end = judge(awaitQuiet(SETTLE_LIMIT));
             return new FailoverReport(
@@ -82,40 +98,90 @@ public final class FailoverBench extends Harness {
                     sandboxes.gone(),
                     watch.terms() - explained,
                     TimeUnit.NANOSECONDS.toMillis(calmGapNs),
-                    series);
+                    series,
+                    true);
         } finally {
             progress.clear();
         }
     }
 
-    private BackgroundLoad startLoad() {
-        setTenant(TENANT, CONCURRENCY);
-        final List<String> functions =
-                IntStream.range(0, FUNCTIONS).mapToObj(i -> "failover-" + i).toList();
-        functions.forEach(
-                name ->
-                        createFunction(
+    /**
+     * Measures a running cluster with planned rounds, and deletes the test's functions afterwards.
+     */
+    public FailoverReport runOn(final ClusterNodes running, final Duration connectTimeout) {
+        running.awaitLeader(connectTimeout);
+        own(() -> deleteFunctions(running));
+        try (AdminSession session = AdminSession.connect(running.handle(), connectTimeout)) {
+            session.setTenant(TENANT, CONCURRENCY);
+            // Tiny sandboxes evict none of the cluster's own.
+            functions()
+                    .forEach(
+                            function -> session.createFunction(function.with(s -> s.memoryMb = 1)));
+        }
+        final BackgroundLoad load =
+                startLoad(new ClientLoadTarget(running.handle(), connectTimeout, DEADLINE));
+        try {
+            load.awaitFlowing(WARM_UP, LIMIT);
+            final long firstTerm = running.newestTerm();
+            final PlannedRounds planned = new PlannedRounds(settings, this, running, load, gap);
+            final long explained = runRounds(planned::round);
+            stayCalm(load, running::newestTerm, () -> {});
+            final int open = load.stop();
+            final boolean areEqual =
+                    planned.haveOneState() && rounds.stream().allMatch(FailoverRound::digestsEqual);
+            return new FailoverReport(
+                    settings,
+                    List.copyOf(rounds),
+                    tally,
+                    open,
+                    new Soundness(0, areEqual, null),
+                    0,
+                    running.newestTerm() - firstTerm - explained,
+                    TimeUnit.NANOSECONDS.toMillis(calmGapNs),
+                    series,
+                    false);
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private static void deleteFunctions(final ClusterNodes running) {
+        try (AdminSession session = AdminSession.connect(running.handle())) {
+            functions().stream()
+                    .filter(function -> session.findFunction(TENANT, function.name()) != null)
+                    .forEach(function -> session.deleteFunction(TENANT, function.name()));
+        }
+    }
+
+    private static List<FunctionSettings> functions() {
+        return IntStream.range(0, FUNCTIONS)
+                .mapToObj(
+                        i ->
                                 synthetic(
                                         TENANT,
-                                        name,
+                                        "failover-" + i,
                                         TIMEOUT,
                                         FunctionSettings.NONE_RESERVED,
-                                        CONCURRENCY)));
+                                        CONCURRENCY))
+                .toList();
+    }
+
+    private BackgroundLoad startLoad(final ClientLoadTarget target) {
+        functions().forEach(function -> target.function(TENANT, function.name()));
         return own(
                 new BackgroundLoad(
                         OpenEndedRate.steady(
                                 settings.ratePerSecond(), FUNCTIONS, RUN_TIME.toNanos()),
-                        connect(DEADLINE, TENANT, functions),
+                        target,
                         DEADLINE,
                         tally.andThen(settings.countsResults() ? gap::acceptResult : gap)
                                 .andThen(series)));
     }
 
     /** Runs the rounds, and returns the number of elections that the injected faults caused. */
-    private long strikeRounds(final BackgroundLoad load, final ElectionTimer watch) {
-        final FailoverRounds strikes = new FailoverRounds(settings, this, load, gap, watch);
+    private long runRounds(final IntFunction<FailoverRound> round) {
         for (int i = 1; i <= settings.strikes(); i++) {
-            rounds.add(strikes.round(i));
+            rounds.add(round.apply(i));
             // Snapshots limit how much log a restarted node must replay.
             if (settings.snapshotEvery() > 0 && i % settings.snapshotEvery() == 0) {
                 step("round %d: took a snapshot in %d ms", i, takeSnapshot());
@@ -125,14 +191,15 @@ public final class FailoverBench extends Harness {
         return rounds.stream().filter(FailoverRound::hasElection).count();
     }
 
-    private void stayCalm(final BackgroundLoad load, final ElectionTimer watch) {
+    private void stayCalm(
+            final BackgroundLoad load, final LongSupplier elections, final Runnable check) {
         final long startNs = System.nanoTime();
-        final long terms = watch.terms();
+        final long terms = elections.getAsLong();
         long fromNs = startNs;
         while (fromNs - startNs < settings.calm().toNanos()) {
             pass(Duration.ofSeconds(1));
             load.failIfBroken();
-            cluster().failIfEnded(cluster().processes().toList());
+            check.run();
             final long nowNs = System.nanoTime();
             calmGapNs = Math.max(calmGapNs, gap.longestNs(fromNs, nowNs));
             gap.forgetBefore(fromNs - GAP_OF_CALM_NS);
@@ -148,7 +215,7 @@ public final class FailoverBench extends Harness {
                                 settings.calm().toSeconds(),
                                 load.sent(),
                                 load.open(),
-                                watch.terms() - terms,
+                                elections.getAsLong() - terms,
                                 TimeUnit.NANOSECONDS.toMillis(calmGapNs)));
             }
         }

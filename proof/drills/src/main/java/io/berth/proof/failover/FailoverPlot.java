@@ -51,7 +51,7 @@ public final class FailoverPlot {
         final List<FailoverRound> rounds = report.rounds();
         PlotFile.addMarks(
                 chart,
-                rounds.isEmpty() ? "" : "SIG" + rounds.get(0).signal(),
+                report.settings().action(),
                 rounds.stream()
                         .mapToDouble(round -> (round.strikeNs() - series.startNs()) / NS_PER_S)
                         .toArray(),

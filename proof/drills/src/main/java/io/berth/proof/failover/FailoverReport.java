@@ -4,6 +4,7 @@ import io.berth.ops.output.Machine;
 import io.berth.ops.output.ReportText;
 import io.berth.ops.output.TextTable;
 import io.berth.proof.harness.Soundness;
+import io.berth.proof.load.LoadCall;
 import io.berth.proof.load.LoadTally;
 import io.berth.proof.output.FailedChecks;
 import java.io.PrintStream;
@@ -22,6 +23,8 @@ import java.util.function.Function;
  * @param spuriousElections elections that no injected fault explains.
  * @param calmGapMs the longest time without a placement in the period without faults.
  * @param series placement latencies over time.
+ * @param isOwnCluster whether the test started the cluster, and so knows its profile and its
+ *     workers' counters.
  */
 public record FailoverReport(
         FailoverSettings settings,
@@ -32,7 +35,8 @@ public record FailoverReport(
         long warmLost,
         long spuriousElections,
         long calmGapMs,
-        LatencySeries series) {
+        LatencySeries series,
+        boolean isOwnCluster) {
     private static final int HUNDRED = 100;
     private static final int P99 = 99;
 
@@ -82,8 +86,8 @@ public record FailoverReport(
         map.put("rounds", rounds.stream().map(FailoverRound::toMap).toList());
         map.put("gapMs", gap);
         map.put("lost", lost());
-        map.put("doubleGranted", soundness.doubleGranted());
-        map.put("warmLost", warmLost);
+        map.put("doubleGranted", isOwnCluster ? soundness.doubleGranted() : null);
+        map.put("warmLost", isOwnCluster ? warmLost : null);
         map.put("digestsEqual", soundness.digestsEqual());
         map.put("spuriousElections", spuriousElections);
         return map;
@@ -94,20 +98,20 @@ public record FailoverReport(
         if (!rounds.isEmpty()) {
             printRounds(rounds, out);
             out.printf(
-                    "%ngap p50 %d ms, p99 %d ms, max %d ms over %d rounds of SIG%s, profile %s, %d/s%n",
+                    "%ngap p50 %d ms, p99 %d ms, max %d ms over %d rounds of %s, %s, %d/s%n",
                     gapMs(HUNDRED / 2),
                     gapMs(P99),
                     gapMs(HUNDRED),
                     rounds.size(),
-                    settings.signal(),
-                    settings.failoverProfile(),
+                    settings.action(),
+                    clusterText(),
                     settings.ratePerSecond());
         }
         if (!settings.calm().isZero()) {
             out.printf(
-                    "no faults for %d s, profile %s, %d/s: longest gap %d ms%n",
+                    "no faults for %d s, %s, %d/s: longest gap %d ms%n",
                     settings.calm().toSeconds(),
-                    settings.failoverProfile(),
+                    clusterText(),
                     settings.ratePerSecond(),
                     calmGapMs);
         }
@@ -118,20 +122,31 @@ public record FailoverReport(
                 tally.rejectedByReason(),
                 tally.functionErrors(),
                 lost());
+        if (isOwnCluster) {
+            out.printf(
+                    "slots granted twice %d, warm sandboxes lost %d, ",
+                    soundness.doubleGranted(), warmLost);
+        }
         out.printf(
-                "slots granted twice %d, warm sandboxes lost %d, state digests %s,"
-                        + " unexpected elections %d%n",
-                soundness.doubleGranted(),
-                warmLost,
-                soundness.digestsEqual() ? "equal" : "not confirmed equal",
-                spuriousElections);
+                "state digests %s, unexpected elections %d%n",
+                soundness.digestsEqual() ? "equal" : "not confirmed equal", spuriousElections);
         out.printf(
                 "placement %s (p50 / p99 / p99.9 / max, from each call's scheduled start)%n",
                 tally.placement().toText());
+        if (tally.placement(LoadCall.Route.BOOKED).count() > 0) {
+            out.printf(
+                    Locale.ROOT,
+                    "%.1f %% of the calls were booked, and needed no leader; --no-bookings measures the gap of logged calls%n",
+                    100.0 * tally.placement(LoadCall.Route.BOOKED).count() / tally.placed());
+        }
         if (soundness.history() != null) {
             out.println(soundness.history().toText());
         }
         out.println(Machine.describe());
+    }
+
+    private String clusterText() {
+        return isOwnCluster ? "profile " + settings.failoverProfile() : "running cluster";
     }
 
     /** Prints a row per round. ELECTION is the sum of DETECT, CANVASS, BALLOT and JOIN. */
@@ -162,21 +177,21 @@ public record FailoverReport(
         if (rounds.isEmpty()) {
             return String.format(
                     Locale.ROOT,
-                    "no faults for %d s, profile %s, %d calls/s: longest gap %d ms",
+                    "no faults for %d s, %s, %d calls/s: longest gap %d ms",
                     settings.calm().toSeconds(),
-                    settings.failoverProfile(),
+                    clusterText(),
                     settings.ratePerSecond(),
                     calmGapMs);
         }
         return String.format(
                 Locale.ROOT,
-                "%d x SIG%s to a %s, profile %s, %d calls/s: gap p50 %d ms, max %d ms",
+                "%d x %s to a %s, %s, %d calls/s: gap p50 %d ms, max %d ms",
                 rounds.size(),
-                settings.signal(),
+                settings.action(),
                 settings.target() == FailoverSettings.Target.ANY
                         ? "node"
                         : settings.target().name().toLowerCase(Locale.ROOT),
-                settings.failoverProfile(),
+                clusterText(),
                 settings.ratePerSecond(),
                 gapMs(HUNDRED / 2),
                 gapMs(HUNDRED));

@@ -9,7 +9,8 @@ import java.util.Map;
  * @param round the round's number, from 1.
  * @param target the role of the affected node: leader or follower.
  * @param gapMs the round's longest time in which calls waited but none was placed.
- * @param phases the phases of the election, or null if the node was a follower.
+ * @param phases the phases of the election, or null if the node was a follower or the round was
+ *     planned.
  * @param firstPlacementMs from the election to the first placement, or null without an election.
  * @param catchUpMs from restarting or resuming the node until it had the whole log.
  * @param resent requests that the client sent again.
@@ -29,7 +30,7 @@ public record FailoverRound(
         boolean digestsEqual,
         long strikeNs) {
     public boolean hasElection() {
-        return phases != null;
+        return "leader".equals(target);
     }
 
     /** Returns the JSON object, whose keys must stay stable. */

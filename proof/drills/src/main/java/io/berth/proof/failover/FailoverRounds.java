@@ -49,7 +49,7 @@ public final class FailoverRounds {
                 "all workers to be ACTIVE",
                 () -> harness.operator().status().workersActive() >= cluster.workers().size());
         load.awaitFlowing(CALM, Harness.LIMIT);
-        final int node = target();
+        final int node = settings.target().choose(cluster.ids(), harness.leader().node(), random);
         final boolean leads = node == cluster.leader().orElse(-1);
         final LocalProcess process = cluster.node(node);
         // A random delay keeps the faults out of phase with heartbeats and timer ticks.
@@ -88,16 +88,6 @@ public final class FailoverRounds {
                 leads ? ", election " + round.phases().electionMs() + " ms" : "",
                 catchUpMs);
         return round;
-    }
-
-    private int target() {
-        final int leader = harness.leader().node();
-        final int nodes = cluster.nodes().size();
-        return switch (settings.target()) {
-            case LEADER -> leader;
-            case FOLLOWER -> (leader + 1 + random.nextInt(nodes - 1)) % nodes;
-            case ANY -> random.nextInt(nodes);
-        };
     }
 
     /** Returns the time from the election to the gap's end, or 0 if the gap does not span it. */

@@ -1,16 +1,20 @@
 package io.berth.proof.failover;
 
 import io.berth.ops.local.Signal;
+import io.berth.ops.output.Choices;
 import io.berth.wire.Drafts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
 
 /**
  * The settings of a failover measurement.
  *
  * @param strikes the number of rounds, each with one injected fault; may be 0.
+ * @param means how a round takes a node away.
  * @param signal KILL, TERM or STOP.
  * @param stall how long STOP pauses a node.
  * @param snapshotEvery the number of rounds between snapshots, or 0 for no snapshots.
@@ -34,9 +38,22 @@ public record FailoverSettings(
         String profile,
         long seed,
         Map<String, String> nodeProperties,
-        Path directory) {
+        Path directory,
+        Means means) {
     public static FailoverSettings of(final Consumer<Draft> values) {
         return Drafts.filled(FailoverSettings.class, new Draft(), values);
+    }
+
+    /** Returns what a round does, such as SIGKILL or step-down. */
+    String action() {
+        return means == Means.SIGNAL ? "SIG" + signal : Choices.nameOf(means);
+    }
+
+    /** How a round takes a node away. */
+    public enum Means {
+        SIGNAL,
+        STEP_DOWN,
+        RESTART
     }
 
     /** Which node receives the signal. */
@@ -44,7 +61,19 @@ public record FailoverSettings(
         LEADER,
         FOLLOWER,
         /** A random node, which may be the leader. */
-        ANY
+        ANY;
+
+        /** Chooses among the nodes with these IDs. */
+        int choose(final List<Integer> ids, final int leader, final Random random) {
+            return switch (this) {
+                case LEADER -> leader;
+                case FOLLOWER ->
+                        ids.get(
+                                (ids.indexOf(leader) + 1 + random.nextInt(ids.size() - 1))
+                                        % ids.size());
+                case ANY -> ids.get(random.nextInt(ids.size()));
+            };
+        }
     }
 
     /** A mutable builder for the settings. */
@@ -62,5 +91,6 @@ public record FailoverSettings(
         public long seed = 1;
         public Map<String, String> nodeProperties = Map.of();
         public Path directory;
+        public Means means = Means.SIGNAL;
     }
 }

@@ -19,6 +19,7 @@ import io.berth.worker.history.StreamHash;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -39,6 +40,7 @@ public final class ClientLoadTarget implements LoadTarget {
     private int zone = InvokeRequest.ANY_ZONE;
     private boolean hasTransfers;
     private int payloadBytes = Long.BYTES;
+    private List<byte[]> payloads = List.of();
     private final ArrayDeque<SyntheticCall> ended = new ArrayDeque<>();
     private volatile int damaged;
 
@@ -121,6 +123,11 @@ public final class ClientLoadTarget implements LoadTarget {
         ended.clear();
     }
 
+    /** Sends these payloads in turn, in place of those of a synthetic function. */
+    public void payloads(final List<byte[]> given) {
+        payloads = given;
+    }
+
     /** Gives every tenth call a 300 kB payload and result, and streams every second such result. */
     public void withTransfers() {
         hasTransfers = true;
@@ -169,6 +176,9 @@ public final class ClientLoadTarget implements LoadTarget {
 
     /** Reuses finished calls with large payloads, to avoid excessive garbage collection. */
     private SyntheticCall newCall(final int index, final long runNs) {
+        if (!payloads.isEmpty()) {
+            return new SyntheticCall(index, payloads.get(index % payloads.size()));
+        }
         if (hasTransfers && index % 10 == 0) {
             final SyntheticCall large = new SyntheticCall(index, runNs, 300_000);
             // A stream that has started is never retried, so retryable calls use none.

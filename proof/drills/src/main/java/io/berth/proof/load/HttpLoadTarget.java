@@ -1,12 +1,11 @@
 package io.berth.proof.load;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.errors.Errors;
 import io.berth.errors.Failure;
 import io.berth.schemas.protocol.PlacementKind;
+import io.berth.wire.PayloadLimits;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -22,7 +21,10 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,22 +32,29 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Sends a load to a front end, whose functions must be {@link EchoScript}s. No call is sent twice.
- * HTTP does not show when a call is placed, so the arrival of its result counts as its placement.
+ * Sends a load to a front end. No call is sent twice. HTTP does not show when a call is placed, so
+ * the arrival of its result counts as its placement.
  *
  * <p>The number of connections is fixed, so that it cannot be mistaken for a leak. A call that
  * finds them all busy waits here, and that time is part of its latency. The connections have their
  * own thread, which notes the time of a response without polling.
  */
 public final class HttpLoadTarget implements LoadTarget {
-    private static final int MAX_RESPONSE = 1 << 20;
+    private static final int MAX_RESPONSE = 2 * PayloadLimits.WHOLE;
     private static final long TURN_MS = 100;
+
+    /**
+     * The statuses with which a front end rejects a request to a route. Any other error counts as
+     * the function's.
+     */
+    private static final Set<Integer> ROUTE_REFUSALS = Set.of(401, 403, 404, 413, 429);
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(
@@ -53,8 +62,8 @@ public final class HttpLoadTarget implements LoadTarget {
                     new DefaultThreadFactory("berth-load-http", true),
                     NioIoHandler.newFactory());
     private final InetSocketAddress address;
-    private final List<String> functions;
-    private final int payloadBytes;
+    private final SslContext tls;
+    private final HttpCalls calls;
     private final long deadlineNs;
     private final Queue<LoadCall> ended = new ConcurrentLinkedQueue<>();
     private Consumer<LoadCall> listener;
@@ -65,29 +74,40 @@ public final class HttpLoadTarget implements LoadTarget {
     private final Queue<Call> waiting = new ArrayDeque<>();
     private volatile int damaged;
 
-    private record Call(int index, String function, String payload, long startNs) {}
+    private record Call(int index, long runNs, byte[] request, long startNs) {}
 
     /**
      * Opens the connections, or throws {@link Failure}.
      *
-     * @param payloadBytes the least size of a payload.
+     * @param tls null for plain HTTP.
      */
     public HttpLoadTarget(
             final InetSocketAddress address,
+            final SslContext tls,
             final int connectionCount,
-            final List<String> functions,
-            final int payloadBytes,
+            final HttpCalls calls,
             final Duration deadline) {
         this.address = address;
-        this.functions = List.copyOf(functions);
-        this.payloadBytes = payloadBytes;
+        this.tls = tls;
+        this.calls = calls;
         deadlineNs = deadline.toNanos();
         for (int i = 0; i < connectionCount; i++) {
             final ChannelFuture connected = connect().awaitUninterruptibly();
-            if (!connected.isSuccess()) {
+            final SslHandler handshake = connected.channel().pipeline().get(SslHandler.class);
+            final Future<?> opened =
+                    connected.isSuccess() && tls != null && handshake != null
+                            ? handshake.handshakeFuture().awaitUninterruptibly()
+                            : connected;
+            if (!opened.isSuccess() || tls != null && handshake == null) {
                 close();
                 throw new Failure(
-                        "cannot connect to the front end: " + Errors.reason(connected.cause()));
+                        "cannot connect to the front end: "
+                                + (opened.isSuccess()
+                                        ? "the TLS handshake has failed"
+                                        : Errors.reason(opened.cause()))
+                                + (connected.isSuccess()
+                                        ? "; if its certificate is from a private CA, set AWS_CA_BUNDLE"
+                                        : ""));
             }
         }
         loop.scheduleWithFixedDelay(this::expire, TURN_MS, TURN_MS, TimeUnit.MILLISECONDS);
@@ -102,6 +122,14 @@ public final class HttpLoadTarget implements LoadTarget {
                                 new ChannelInitializer<>() {
                                     @Override
                                     protected void initChannel(final Channel channel) {
+                                        if (tls != null) {
+                                            channel.pipeline()
+                                                    .addLast(
+                                                            tls.newHandler(
+                                                                    channel.alloc(),
+                                                                    address.getHostString(),
+                                                                    address.getPort()));
+                                        }
                                         channel.pipeline()
                                                 .addLast(
                                                         new HttpResponseDecoder(),
@@ -127,11 +155,7 @@ public final class HttpLoadTarget implements LoadTarget {
             final long runNs,
             final long intendedStartNs) {
         final Call call =
-                new Call(
-                        index,
-                        functions.get(functionIndex),
-                        EchoScript.payload(index, runNs, payloadBytes),
-                        intendedStartNs);
+                new Call(index, runNs, calls.request(index, functionIndex, runNs), intendedStartNs);
         loop.execute(
                 () -> {
                     waiting.add(call);
@@ -162,25 +186,30 @@ public final class HttpLoadTarget implements LoadTarget {
 
     private void end(final Call call, final FullHttpResponse response) {
         final int status = response.status().code();
-        if (status != 200) {
-            // Only a 409 means that the function may have run.
-            final ClientEnd end = status == 409 ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN;
-            end(call, end, reasonOf(status), PlacementKind.NONE);
-        } else if (response.headers().contains("X-Amz-Function-Error")) {
-            end(call, ClientEnd.RAN, EndReason.FUNCTION_ERROR, PlacementKind.NONE);
-        } else {
-            final PlacementKind kind =
-                    EchoScript.kindOf(call.payload, response.content().toString(US_ASCII));
-            if (kind == PlacementKind.NONE) {
+        if (status / 100 == 2 && !response.headers().contains("X-Amz-Function-Error")
+                || calls.isRoute() && status / 100 == 3) {
+            final PlacementKind kind = calls.check(call.index, call.runNs, response.content());
+            if (kind == null) {
                 damaged++;
             }
-            end(call, ClientEnd.RAN, EndReason.NONE, kind);
+            end(call, ClientEnd.RAN, EndReason.NONE, kind == null ? PlacementKind.NONE : kind);
+        } else if (status == 200 || calls.isRoute() && !ROUTE_REFUSALS.contains(status)) {
+            end(call, ClientEnd.RAN, EndReason.FUNCTION_ERROR, PlacementKind.NONE);
+        } else {
+            // In Lambda's API, only a 409 means that the function may have run.
+            end(
+                    call,
+                    status == 409 ? ClientEnd.UNKNOWN : ClientEnd.NOT_RUN,
+                    reasonOf(status),
+                    PlacementKind.NONE);
         }
     }
 
     /** Returns the nearest reason, as a status is less precise than the client's outcome. */
     private static EndReason reasonOf(final int status) {
         return switch (status) {
+            case 401, 403 -> EndReason.NOT_ALLOWED;
+            case 413 -> EndReason.PAYLOAD_TOO_LARGE;
             case 404 -> EndReason.UNKNOWN_FUNCTION;
             case 429 -> EndReason.NO_CAPACITY;
             case 500 -> EndReason.UNAVAILABLE;
@@ -246,15 +275,7 @@ public final class HttpLoadTarget implements LoadTarget {
 
         void send(final Call next) {
             call = next;
-            final String request =
-                    "POST /2015-03-31/functions/"
-                            + call.function
-                            + "/invocations HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
-                            + call.payload.length()
-                            + "\r\n\r\n"
-                            + call.payload;
-            channel.writeAndFlush(
-                    Unpooled.wrappedBuffer(request.getBytes(US_ASCII)), channel.voidPromise());
+            channel.writeAndFlush(Unpooled.wrappedBuffer(call.request), channel.voidPromise());
         }
 
         @Override

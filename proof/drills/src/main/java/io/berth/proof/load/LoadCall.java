@@ -4,6 +4,7 @@ import io.berth.client.protocol.CallOutcome;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.schemas.protocol.PlacementKind;
+import java.util.Locale;
 
 /**
  * One call of a load and its outcome. Times are {@link System#nanoTime()} values.
@@ -15,6 +16,7 @@ import io.berth.schemas.protocol.PlacementKind;
  * @param workerId the worker of its last placement, or 0 without a placement.
  * @param token the token of its last placement, or 0 without a placement.
  * @param requests the number of attempts, including retries.
+ * @param route whether it needed an entry in the Raft log.
  */
 public record LoadCall(
         int index,
@@ -26,7 +28,50 @@ public record LoadCall(
         long endNs,
         long workerId,
         long token,
-        int requests) {
+        int requests,
+        Route route) {
+    /** How a call has reached its sandbox. */
+    public enum Route {
+        /** The call used a slot that its client had booked before, and bypassed the Raft log. */
+        BOOKED,
+
+        /** The call waited for a replicated decision. */
+        LOGGED,
+
+        /** The call was never placed, or was made over HTTP, which does not tell. */
+        UNKNOWN;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Creates a call whose route is unknown. */
+    public LoadCall(
+            final int index,
+            final ClientEnd end,
+            final EndReason reason,
+            final PlacementKind kind,
+            final long startNs,
+            final long placedNs,
+            final long endNs,
+            final long workerId,
+            final long token,
+            final int requests) {
+        this(
+                index,
+                end,
+                reason,
+                kind,
+                startNs,
+                placedNs,
+                endNs,
+                workerId,
+                token,
+                requests,
+                Route.UNKNOWN);
+    }
+
     /** Value of {@code placedNs} where there was no placement. */
     public static final long NEVER = CallOutcome.NEVER;
 
@@ -41,7 +86,11 @@ public record LoadCall(
                 outcome.endedNs(),
                 outcome.workerId(),
                 outcome.token(),
-                outcome.attempts());
+                outcome.attempts(),
+                // The first run of a booking has waited for that booking's log entry.
+                outcome.placedNs() == NEVER
+                        ? Route.UNKNOWN
+                        : outcome.run() > 1 ? Route.BOOKED : Route.LOGGED);
     }
 
     /** Whether its function ran and returned, and the result came. */

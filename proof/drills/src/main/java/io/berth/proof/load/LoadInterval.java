@@ -1,10 +1,7 @@
 package io.berth.proof.load;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
-import org.HdrHistogram.Histogram;
 
 /**
  * Statistics of the calls that finished in one interval. Latencies count from the intended start.
@@ -31,30 +28,6 @@ public record LoadInterval(
         long placementP99Us,
         long elections) {
     private static final double HUNDRED = 100;
-
-    /** Merges one or more consecutive intervals, given the histograms that cover all of them. */
-    public static LoadInterval merged(
-            final List<LoadInterval> parts, final Histogram total, final Histogram placement) {
-        return new LoadInterval(
-                parts.get(0).fromS(),
-                parts.stream().mapToDouble(LoadInterval::lengthS).sum(),
-                sum(parts, LoadInterval::sent),
-                sum(parts, LoadInterval::completed),
-                sum(parts, LoadInterval::cold),
-                sum(parts, LoadInterval::placed),
-                sum(parts, LoadInterval::rejected),
-                sum(parts, LoadInterval::lost),
-                IntervalMeter.us(total, 50),
-                IntervalMeter.us(total, 99),
-                IntervalMeter.us(total, 100),
-                IntervalMeter.us(placement, 99),
-                parts.stream().mapToLong(LoadInterval::elections).sum());
-    }
-
-    private static int sum(
-            final List<LoadInterval> parts, final ToIntFunction<LoadInterval> count) {
-        return parts.stream().mapToInt(count).sum();
-    }
 
     public double completedPerS() {
         return lengthS <= 0 ? 0 : completed / lengthS;

@@ -3,6 +3,7 @@ package io.berth.proof.load;
 import io.berth.client.protocol.ClientEnd;
 import io.berth.client.protocol.EndReason;
 import io.berth.ops.output.TextTable;
+import io.berth.proof.load.LoadCall.Route;
 import io.berth.schemas.protocol.PlacementKind;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ public final class LoadTally implements Consumer<LoadCall> {
     private final Map<PlacementKind, LatencySummary> totals = new EnumMap<>(PlacementKind.class);
     private final Map<PlacementKind, LatencySummary> placements =
             new EnumMap<>(PlacementKind.class);
+    private final Map<Route, LatencySummary> totalsByRoute = new EnumMap<>(Route.class);
+    private final Map<Route, LatencySummary> placementsByRoute = new EnumMap<>(Route.class);
+    private final LatencySummary decision = new LatencySummary();
     private final LatencySummary total = new LatencySummary();
     private final LatencySummary placement = new LatencySummary();
     private int ended;
@@ -41,11 +45,16 @@ public final class LoadTally implements Consumer<LoadCall> {
             placed++;
             placement.record(call.placedNs() - call.startNs());
             of(placements, call.kind()).record(call.placedNs() - call.startNs());
+            of(placementsByRoute, call.route()).record(call.placedNs() - call.startNs());
+            if (call.route() == Route.LOGGED && call.kind() == PlacementKind.WARM) {
+                decision.record(call.placedNs() - call.startNs());
+            }
         }
         if (call.isOk()) {
             completed++;
             total.record(call.lengthNs());
             of(totals, call.kind()).record(call.lengthNs());
+            of(totalsByRoute, call.route()).record(call.lengthNs());
         } else if (call.end() == ClientEnd.UNKNOWN || call.reason() == EndReason.WORKER_LOST) {
             lostEnds++;
         } else if (call.end() == ClientEnd.RAN) {
@@ -55,8 +64,7 @@ public final class LoadTally implements Consumer<LoadCall> {
         }
     }
 
-    private static LatencySummary of(
-            final Map<PlacementKind, LatencySummary> map, final PlacementKind kind) {
+    private static <K> LatencySummary of(final Map<K, LatencySummary> map, final K kind) {
         return map.computeIfAbsent(kind, unused -> new LatencySummary());
     }
 
@@ -126,19 +134,74 @@ public final class LoadTally implements Consumer<LoadCall> {
         return of(placements, kind);
     }
 
+    /** Returns {@link #total()} for the invocations that took this route. */
+    public LatencySummary total(final Route route) {
+        return of(totalsByRoute, route);
+    }
+
+    /** Returns {@link #placement()} for the invocations that took this route. */
+    public LatencySummary placement(final Route route) {
+        return of(placementsByRoute, route);
+    }
+
+    /**
+     * Returns the time to placement of the logged calls that waited for consensus, but for no
+     * sandbox.
+     */
+    public LatencySummary decision() {
+        return decision;
+    }
+
+    /** Returns the routes to report: both, or none if the calls' routes are unknown. */
+    private List<Route> routes() {
+        return placement(Route.UNKNOWN).count() == placed
+                ? List.of()
+                : List.of(Route.BOOKED, Route.LOGGED);
+    }
+
     /** Returns the latencies for a JSON report, overall and by kind of placement. */
     public Map<String, Object> latencies() {
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("latencyUs", total.toMap());
         map.put("placementLatencyUs", placement.toMap());
-        for (final PlacementKind kind : KINDS) {
+        for (final Latencies row : rows(0)) {
             final Map<String, Object> part = new LinkedHashMap<>();
-            part.put("count", placed(kind));
-            part.put("latencyUs", total(kind).toMap());
-            part.put("placementLatencyUs", placement(kind).toMap());
-            map.put(nameOf(kind), part);
+            part.put("count", row.count);
+            part.put("latencyUs", row.total.toMap());
+            part.put("placementLatencyUs", row.placement.toMap());
+            map.put(row.name, part);
+        }
+        if (!routes().isEmpty()) {
+            map.put("decisionLatencyUs", decision.toMap());
         }
         return map;
+    }
+
+    /**
+     * Returns a row for each route, and for each kind of placement with at least {@code least}
+     * calls.
+     */
+    private List<Latencies> rows(final int least) {
+        final List<Latencies> rows = new ArrayList<>();
+        KINDS.stream()
+                .filter(kind -> placed(kind) >= least)
+                .forEach(
+                        kind ->
+                                rows.add(
+                                        new Latencies(
+                                                nameOf(kind),
+                                                placed(kind),
+                                                placement(kind),
+                                                total(kind))));
+        routes().forEach(
+                        route ->
+                                rows.add(
+                                        new Latencies(
+                                                route.label(),
+                                                placement(route).count(),
+                                                placement(route),
+                                                total(route))));
+        return rows;
     }
 
     private static String nameOf(final PlacementKind kind) {
@@ -149,19 +212,26 @@ public final class LoadTally implements Consumer<LoadCall> {
     public void printLatencies(final PrintStream out, final int least) {
         final List<Latencies> rows = new ArrayList<>();
         rows.add(new Latencies("all", placed, placement, total));
-        KINDS.stream()
-                .filter(kind -> placed(kind) >= least)
-                .map(
-                        kind ->
-                                new Latencies(
-                                        nameOf(kind), placed(kind), placement(kind), total(kind)))
-                .forEach(rows::add);
+        rows.addAll(rows(least));
         TextTable.of(rows)
                 .column("PLACED", Latencies::name)
                 .column("COUNT", Latencies::count)
                 .column("PLACEMENT p50/p99/p99.9/max", row -> row.placement.toText())
                 .column("TOTAL p50/p99/p99.9/max", row -> row.total.toText())
                 .print(out);
+        if (!routes().isEmpty()) {
+            out.printf(
+                    Locale.ROOT,
+                    "%.1f %% of the calls were booked, and bypassed the Raft log; %s%n",
+                    100.0 * placement(Route.BOOKED).count() / placed,
+                    decision.count() == 0
+                            ? "to measure replicated decisions, add --no-bookings"
+                            : "a replicated decision took "
+                                    + decision.toText()
+                                    + " in "
+                                    + decision.count()
+                                    + " warm logged calls");
+        }
     }
 
     private record Latencies(
@@ -171,9 +241,9 @@ public final class LoadTally implements Consumer<LoadCall> {
     public void writeHistograms(final Path file) {
         HistogramFile.write(file, total);
         HistogramFile.write(HistogramFile.beside(file, "placement"), placement);
-        for (final PlacementKind kind : KINDS) {
-            if (total(kind).count() > 0) {
-                HistogramFile.write(HistogramFile.beside(file, nameOf(kind)), total(kind));
+        for (final Latencies row : rows(0)) {
+            if (row.total.count() > 0) {
+                HistogramFile.write(HistogramFile.beside(file, row.name), row.total);
             }
         }
     }

@@ -17,6 +17,7 @@ public final class SyntheticCall implements PayloadSource {
     private static final int FILL_AT = SyntheticPayload.MIN_ECHO_LENGTH;
 
     private final UnsafeBuffer payload;
+    private final boolean isGiven;
     private int index;
 
     /** The call's number in its process's history. */
@@ -38,6 +39,7 @@ public final class SyntheticCall implements PayloadSource {
     /** {@code payloadBytes} is 8, or at least {@link SyntheticPayload#MIN_ECHO_LENGTH} to echo. */
     SyntheticCall(final int index, final long runNs, final int payloadBytes) {
         payload = new UnsafeBuffer(new byte[payloadBytes]);
+        isGiven = false;
         if (echoes()) {
             payload.putStringWithoutLengthAscii(ECHO_AT, SyntheticPayload.ECHO);
             for (int i = FILL_AT; i < payloadBytes; i++) {
@@ -45,6 +47,13 @@ public final class SyntheticCall implements PayloadSource {
             }
         }
         again(index, runNs);
+    }
+
+    /** Creates a call of a real function, with a payload that it leaves as it is. */
+    SyntheticCall(final int index, final byte[] given) {
+        this.index = index;
+        payload = new UnsafeBuffer(given);
+        isGiven = true;
     }
 
     /** Reuses this object for another call after its previous call has finished. */
@@ -60,7 +69,7 @@ public final class SyntheticCall implements PayloadSource {
     }
 
     private boolean echoes() {
-        return payload.capacity() >= SyntheticPayload.MIN_ECHO_LENGTH;
+        return !isGiven && payload.capacity() >= SyntheticPayload.MIN_ECHO_LENGTH;
     }
 
     /** Whether this is the result that the call must have. */

@@ -9,8 +9,8 @@ import org.HdrHistogram.HistogramLogWriter;
 
 /**
  * The latencies of each interval as a log of HdrHistogram ({@code .hlog}), which its tools merge
- * and plot. Two histograms an interval, tagged {@code total} and {@code placement}; values are
- * nanoseconds, the maximum column is in milliseconds. One thread.
+ * and plot. Each interval has the tags of {@link IntervalTally}. Values are nanoseconds, and the
+ * maximum column is in milliseconds. One thread.
  */
 final class IntervalLog implements AutoCloseable {
     private static final double NS_PER_MS = 1e6;
@@ -34,15 +34,11 @@ final class IntervalLog implements AutoCloseable {
     }
 
     /** Writes one interval. Its times are relative to the start of the measurement. */
-    void add(final long fromMs, final long toMs, final Histogram total, final Histogram placement) {
-        write(fromMs, toMs, total, "total");
-        write(fromMs, toMs, placement, "placement");
-    }
-
-    private void write(
-            final long fromMs, final long toMs, final Histogram histogram, final String tag) {
-        histogram.setTag(tag);
-        writer.outputIntervalHistogram(fromMs / MS_PER_S, toMs / MS_PER_S, histogram, NS_PER_MS);
+    void add(final long fromMs, final long toMs, final IntervalTally tally) {
+        for (final Histogram histogram : tally.histograms()) {
+            writer.outputIntervalHistogram(
+                    fromMs / MS_PER_S, toMs / MS_PER_S, histogram, NS_PER_MS);
+        }
     }
 
     @Override

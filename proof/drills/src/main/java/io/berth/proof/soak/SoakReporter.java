@@ -1,21 +1,28 @@
 package io.berth.proof.soak;
 
+import io.berth.client.protocol.EndReason;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.errors.Failure;
 import io.berth.ops.output.ProgressLine;
 import io.berth.proof.load.BackgroundLoad;
-import io.berth.proof.load.IntervalMeter;
 import io.berth.proof.load.LoadInterval;
+import io.berth.proof.load.RateShape;
 import io.berth.proof.watch.ResourceWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 
 /** Samples a soak test's intervals and processes on its own thread, and prints a line a minute. */
 final class SoakReporter implements Runnable, AutoCloseable {
     private static final long TURN_MS = 50;
+
+    /**
+     * How long after its end an interval is collected, so that all its outcomes have been recorded.
+     */
+    private static final long GRACE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long JOIN_MS = 10_000;
     private static final double MB = 1 << 20;
@@ -29,12 +36,13 @@ final class SoakReporter implements Runnable, AutoCloseable {
             new BackgroundThread("berth-soak-report", JOIN_MS, this::run);
     private final List<LoadInterval> intervals = new ArrayList<>();
     private final List<LoadInterval> minutes = new ArrayList<>();
-    private final List<LoadInterval> minute = new ArrayList<>();
-    private final Histogram minuteTotal;
-    private final Histogram minutePlacement;
+    private final IntervalTally minute = new IntervalTally();
     private IntervalLog log;
     private long startNs;
     private long takenNs;
+    private long takenElections;
+    private long minuteNs;
+    private long minuteElections;
     private long nextLookNs;
     private boolean measures;
     private volatile RuntimeException failure;
@@ -50,10 +58,6 @@ final class SoakReporter implements Runnable, AutoCloseable {
         this.meter = meter;
         this.watch = watch;
         this.progress = progress;
-        // Take an empty interval to obtain histograms with the meter's range and precision.
-        meter.intervals().take(0, 0, 0, 0);
-        minuteTotal = meter.intervals().total().copy();
-        minutePlacement = meter.intervals().placement().copy();
     }
 
     SoakReporter start() {
@@ -69,8 +73,15 @@ final class SoakReporter implements Runnable, AutoCloseable {
                 turn(System.nanoTime());
                 thread.pause(TURN_MS);
             }
+            failIfRefused();
+            if (!measures && load.isOver()) {
+                begin();
+            }
             if (measures) {
-                take(System.nanoTime());
+                while (intervals.size() < meter.intervals().count()
+                        && takenNs < System.nanoTime() - startNs) {
+                    take();
+                }
                 endMinute();
                 watch.look(System.nanoTime());
             }
@@ -83,7 +94,24 @@ final class SoakReporter implements Runnable, AutoCloseable {
         }
     }
 
+    private void failIfRefused() {
+        final EndReason reason = meter.refusal();
+        if (reason != null) {
+            throw new Failure(
+                    "the first call was rejected with "
+                            + reason
+                            + switch (reason) {
+                                case NOT_ALLOWED ->
+                                        ": check the key, or for --url the variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY and the URL's path";
+                                case UNKNOWN_FUNCTION ->
+                                        ": check the function's name or the URL; 'berth functions list' shows the functions";
+                                default -> ": use a smaller payload";
+                            });
+        }
+    }
+
     private void turn(final long nowNs) {
+        failIfRefused();
         if (nowNs - startNs < 0) {
             show(nowNs);
             return;
@@ -92,12 +120,9 @@ final class SoakReporter implements Runnable, AutoCloseable {
             begin();
         }
         // Calls that finish after the scheduled end count toward the last interval.
-        final boolean lasts = nowNs - startNs < settings.length().toNanos();
-        if (lasts && nowNs - takenNs >= settings.interval().toNanos()) {
-            take(nowNs);
-            if (nowNs - startNs >= (minutes.size() + 1) * MINUTE_NS) {
-                endMinute();
-            }
+        while (intervals.size() < meter.intervals().count() - 1
+                && nowNs - startNs >= takenNs + settings.interval().toNanos() + GRACE_NS) {
+            take();
         }
         if (nowNs - nextLookNs >= 0) {
             watch.look(nowNs);
@@ -113,31 +138,48 @@ final class SoakReporter implements Runnable, AutoCloseable {
 
     private void begin() {
         measures = true;
-        takenNs = startNs;
+
         nextLookNs = startNs;
         if (settings.intervalLog() != null) {
             log =
                     new IntervalLog(
                             settings.intervalLog(),
                             "berth soak, seed " + settings.seed(),
-                            System.currentTimeMillis());
+                            System.currentTimeMillis() - ms(System.nanoTime() - startNs));
         }
     }
 
-    private void take(final long nowNs) {
-        final IntervalMeter taken = meter.intervals();
-        final LoadInterval interval =
-                taken.take(takenNs - startNs, nowNs - startNs, sent(), meter.elections());
-        if (log != null) {
-            log.add(ms(takenNs - startNs), ms(nowNs - startNs), taken.total(), taken.placement());
+    private void take() {
+        final long fromNs = takenNs;
+        takenNs = Math.min(fromNs + settings.interval().toNanos(), settings.length().toNanos());
+        final long elections = meter.elections() - takenElections;
+        takenElections += elections;
+        meter.intervals()
+                .collect(
+                        tally -> {
+                            if (log != null) {
+                                log.add(ms(fromNs), ms(takenNs), tally);
+                            }
+                            minute.add(tally);
+                            synchronized (this) {
+                                intervals.add(
+                                        tally.summary(
+                                                fromNs,
+                                                takenNs,
+                                                dueIn(fromNs, takenNs),
+                                                elections));
+                            }
+                        });
+        if (takenNs - minuteNs >= MINUTE_NS) {
+            endMinute();
         }
-        synchronized (this) {
-            intervals.add(interval);
-            minute.add(interval);
-            minuteTotal.add(taken.total());
-            minutePlacement.add(taken.placement());
-        }
-        takenNs = nowNs;
+    }
+
+    /** Returns the number of calls that the schedule has in this part of the measurement. */
+    private int dueIn(final long fromNs, final long toNs) {
+        final RateShape shape = settings.schedule().shape();
+        return shape.callsBefore(settings.warmUp().plusNanos(toNs))
+                - shape.callsBefore(settings.warmUp().plusNanos(fromNs));
     }
 
     /** Returns the number of calls sent after the warm-up. */
@@ -150,16 +192,21 @@ final class SoakReporter implements Runnable, AutoCloseable {
     }
 
     private void endMinute() {
-        if (minute.isEmpty()) {
+        if (takenNs == minuteNs) {
             return;
         }
-        final LoadInterval sum = LoadInterval.merged(minute, minuteTotal, minutePlacement);
+        final LoadInterval sum =
+                minute.summary(
+                        minuteNs,
+                        takenNs,
+                        dueIn(minuteNs, takenNs),
+                        takenElections - minuteElections);
         synchronized (this) {
             minutes.add(sum);
         }
-        minute.clear();
-        minuteTotal.reset();
-        minutePlacement.reset();
+        minute.reset();
+        minuteNs = takenNs;
+        minuteElections = takenElections;
         progress.event(line(minutes.size(), sum, watch.rss()));
     }
 

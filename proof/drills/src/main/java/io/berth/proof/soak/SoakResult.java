@@ -87,6 +87,11 @@ public record SoakResult(
                 .unless(
                         !judgesCollections || watch.knowsCollections(NODES),
                         "the nodes' garbage collections could not be counted");
+        settings.thresholds()
+                .forEach(
+                        threshold ->
+                                failedChecks.unless(
+                                        threshold.holds(tally), threshold.toText(tally)));
         watch.growing().forEach(growth -> failedChecks.unless(false, growth.toString()));
         watch.faults().forEach(fault -> failedChecks.unless(false, fault));
         return failedChecks;
@@ -95,12 +100,13 @@ public record SoakResult(
     private String callsText(final double minCompletedPercent) {
         return String.format(
                 Locale.ROOT,
-                "%d unanswered, %d lost, %.2f %% completed (%.2f %% required), rejected %s",
+                "%d unanswered, %d lost, %.2f %% completed (%.2f %% required), rejected %s, %d function errors",
                 unanswered(),
                 tally.lostEnds(),
                 completedPercent(),
                 minCompletedPercent,
-                tally.rejectedByReason());
+                tally.rejectedByReason(),
+                tally.functionErrors());
     }
 
     public Map<String, Object> toMap() {
@@ -118,6 +124,10 @@ public record SoakResult(
         if (settings.script() != null) {
             map.put("runtime", settings.script().name().toLowerCase(Locale.ROOT));
         }
+        if (settings.own() != null) {
+            map.put("function", settings.own().name());
+            map.put("payloads", settings.own().payloads().size());
+        }
         map.put("invocations", invocations);
         map.put("completed", tally.completed());
         map.put("functionErrors", tally.functionErrors());
@@ -131,6 +141,9 @@ public record SoakResult(
         map.put("coldPercentWanted", HUNDRED * settings.schedule().mix().coldRatio());
         map.put("damagedResults", damagedResults);
         map.putAll(tally.latencies());
+        map.put(
+                "thresholds",
+                settings.thresholds().stream().map(threshold -> threshold.toMap(tally)).toList());
         map.put("minutes", minutes.stream().map(LoadInterval::toMap).toList());
         map.put("watch", watch.toMap());
         map.put("strikes", end.rounds().stream().map(FailoverRound::toMap).toList());
@@ -157,9 +170,11 @@ public record SoakResult(
                 tally.lostEnds(),
                 elections);
         tally.printLatencies(out, 1);
-        if (settings.script() != null) {
-            out.println("over HTTP, a call counts as placed when its result arrives");
+        if (settings.isOverHttp()) {
+            out.println(
+                    "over HTTP, a call counts as placed when its result arrives, and booked calls look like logged ones");
         }
+        settings.thresholds().forEach(threshold -> out.println(threshold.toText(tally)));
         printRest(out);
         if (end.soundness().history() != null) {
             out.println(end.soundness().history().toText());
@@ -171,13 +186,15 @@ public record SoakResult(
     }
 
     private void printRest(final PrintStream out) {
-        out.printf(
-                Locale.ROOT,
-                "cold starts: %.2f %% of the placed calls (target: at least %.2f"
-                        + " %%); seed %d%n",
-                coldPercent(),
-                HUNDRED * settings.schedule().mix().coldRatio(),
-                settings.seed());
+        if (settings.own() == null) {
+            out.printf(
+                    Locale.ROOT,
+                    "cold starts: %.2f %% of the placed calls (target: at least %.2f"
+                            + " %%); seed %d%n",
+                    coldPercent(),
+                    HUNDRED * settings.schedule().mix().coldRatio(),
+                    settings.seed());
+        }
         if (!end.rounds().isEmpty()) {
             FailoverReport.printRounds(end.rounds(), out);
         }

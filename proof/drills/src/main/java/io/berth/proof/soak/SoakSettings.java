@@ -5,6 +5,7 @@ import io.berth.proof.load.EchoScript;
 import io.berth.wire.Drafts;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
  * @param history the directory in which calls are recorded and checked, or null for no history.
  * @param intervalLog the file for each interval's latencies, or null for no file.
  * @param script the function to call over HTTP, or null for synthetic functions and the client.
+ * @param own the deployed function to call, or null if the test creates its functions.
  */
 public record SoakSettings(
         SoakSchedule schedule,
@@ -34,7 +36,9 @@ public record SoakSettings(
         Path history,
         Path intervalLog,
         EchoScript script,
-        Maintenance maintenance) {
+        Maintenance maintenance,
+        OwnFunction own,
+        List<Threshold> thresholds) {
     private static final Duration LONG = Duration.ofHours(1);
     private static final Duration MAX_BETWEEN_LOOKS = Duration.ofSeconds(30);
     private static final Duration LEAST_BETWEEN_LOOKS = Duration.ofMillis(500);
@@ -84,6 +88,11 @@ public record SoakSettings(
         return Drafts.filled(SoakSettings.class, new Draft(), values);
     }
 
+    /** Returns whether the calls go through a front end. */
+    public boolean isOverHttp() {
+        return script != null || own != null && own.url() != null;
+    }
+
     int warmUpCalls() {
         return schedule.shape().callsBefore(warmUp);
     }
@@ -127,5 +136,7 @@ public record SoakSettings(
         public Path intervalLog;
         public EchoScript script;
         public Maintenance maintenance;
+        public OwnFunction own;
+        public List<Threshold> thresholds = List.of();
     }
 }

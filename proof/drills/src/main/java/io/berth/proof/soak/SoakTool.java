@@ -4,6 +4,7 @@ import io.berth.client.ClusterHandle;
 import io.berth.client.FunctionSettings;
 import io.berth.client.InvokeClientContext;
 import io.berth.concurrent.Await;
+import io.berth.errors.Errors;
 import io.berth.errors.UserError;
 import io.berth.front.access.LoopbackAuthenticator;
 import io.berth.history.CheckerSettings;
@@ -21,6 +22,7 @@ import io.berth.proof.harness.Harness;
 import io.berth.proof.harness.RecordedLimits;
 import io.berth.proof.load.BackgroundLoad;
 import io.berth.proof.load.ClientLoadTarget;
+import io.berth.proof.load.EchoCalls;
 import io.berth.proof.load.EchoScript;
 import io.berth.proof.load.FunctionMix;
 import io.berth.proof.load.HttpLoadTarget;
@@ -30,13 +32,19 @@ import io.berth.proof.process.ProcessFunctions;
 import io.berth.proof.watch.ResourceWatch;
 import io.berth.proof.watch.WatchedProcess;
 import io.berth.worker.history.HistoryException;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.io.File;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 
 /** Runs a soak test and watches the processes if the cluster is local. */
 public final class SoakTool extends Harness {
@@ -111,7 +119,9 @@ public final class SoakTool extends Harness {
         final List<FunctionSettings> created = new ArrayList<>();
         final CountDownLatch done = new CountDownLatch(1);
         own(() -> awaitEnd(done));
-        try (AdminSession cell = AdminSession.connect(handle, connectTimeout)) {
+        // A test of a deployed function changes nothing, so it needs no operator's key.
+        try (AdminSession cell =
+                settings.own() == null ? AdminSession.connect(handle, connectTimeout) : null) {
             try {
                 return run(handle, connectTimeout, cell, created, running);
             } finally {
@@ -140,19 +150,23 @@ public final class SoakTool extends Harness {
         try (ClusterHistory history = new ClusterHistory(settings.history(), Stream::empty);
                 ElectionTimer elections =
                         cluster == null ? null : new ElectionTimer(cluster).start()) {
-            create(cell, created);
-            RecordedLimits.inForce(history.drill(), cell);
+            if (settings.own() == null) {
+                create(cell, created);
+                RecordedLimits.inForce(history.drill(), cell);
+            }
             final ResourceWatch watch = watch(cluster);
             final LoadTarget target =
-                    settings.script() == null
-                            ? connectClient(handle, connectTimeout, history, created)
-                            : connectOverHttp(created);
+                    settings.own() != null
+                            ? connectToOwn(handle, connectTimeout)
+                            : settings.script() == null
+                                    ? connectClient(handle, connectTimeout, history, created)
+                                    : connectOverHttp(created);
             final SoakMeter meter =
                     new SoakMeter(
-                            settings.warmUpCalls(),
+                            settings,
                             target instanceof final ClientLoadTarget direct
                                     ? direct.client()::leadershipTerm
-                                    : elections::terms);
+                                    : elections == null ? () -> 0 : elections::terms);
             // Tracking gaps uses memory per call, so it is done only with failovers.
             final PlacementGap gap = settings.maintenance().strikes() ? new PlacementGap() : null;
             final BackgroundLoad load =
@@ -209,10 +223,63 @@ public final class SoakTool extends Harness {
         final URI url = URI.create(cluster().frontEnds().url(0));
         return new HttpLoadTarget(
                 new InetSocketAddress(url.getHost(), url.getPort()),
+                null,
                 CONNECTIONS,
-                functions.stream().map(FunctionSettings::name).toList(),
-                settings.payloadBytes(),
+                new EchoCalls(
+                        functions.stream().map(FunctionSettings::name).toList(),
+                        settings.payloadBytes()),
                 settings.deadline());
+    }
+
+    private LoadTarget connectToOwn(final ClusterHandle handle, final Duration connectTimeout) {
+        final OwnFunction own = settings.own();
+        if (own.url() == null) {
+            final ClientLoadTarget target =
+                    new ClientLoadTarget(handle, connectTimeout, settings.deadline());
+            target.payloads(own.payloads());
+            target.function(own.tenant(), own.name());
+            return target;
+        }
+        final boolean isTls = "https".equalsIgnoreCase(own.url().getScheme());
+        final int port = own.url().getPort() > 0 ? own.url().getPort() : isTls ? 443 : 80;
+        // Like curl, this takes every name under localhost for this host.
+        final String host = own.url().getHost();
+        final InetSocketAddress address =
+                host.endsWith(".localhost")
+                        ? loopbackNamed(host, port)
+                        : new InetSocketAddress(host, port);
+        return new HttpLoadTarget(
+                address,
+                isTls ? tls() : null,
+                CONNECTIONS,
+                new OwnHttpCalls(own, System.getenv()),
+                settings.deadline());
+    }
+
+    private static InetSocketAddress loopbackNamed(final String host, final int port) {
+        try {
+            return new InetSocketAddress(
+                    InetAddress.getByAddress(host, InetAddress.getLoopbackAddress().getAddress()),
+                    port);
+        } catch (final UnknownHostException ex) {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    private static SslContext tls() {
+        final String bundle = System.getenv().getOrDefault("AWS_CA_BUNDLE", "").strip();
+        try {
+            final SslContextBuilder builder =
+                    SslContextBuilder.forClient().endpointIdentificationAlgorithm("HTTPS");
+            return (bundle.isEmpty() ? builder : builder.trustManager(new File(bundle))).build();
+        } catch (final SSLException | IllegalArgumentException ex) {
+            throw new UserError(
+                    "AWS_CA_BUNDLE="
+                            + bundle
+                            + " is not a file of certificates in PEM: "
+                            + Errors.reason(ex),
+                    ex);
+        }
     }
 
     /**

@@ -12,8 +12,9 @@ class FailoverCommandTest {
     @ParameterizedTest
     @CsvSource({
         "--kills=-1,--kills is 0 to 10000",
-        "--kills=many,--kills",
+        "--rounds=many,--rounds",
         "--kills=0,leaves nothing to do",
+        "--by=magic,'--by is signal, step-down or restart'",
         "--rate=0,--rate is 1 to 50000",
         "--signal=HUP,'--signal must be KILL, TERM or STOP, not HUP'",
         "--target=worker,'--target is leader, follower or any, not worker'",

@@ -1,5 +1,6 @@
 package io.berth.proof.demo;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,9 +10,13 @@ import io.berth.client.protocol.EndReason;
 import io.berth.history.CheckerSettings;
 import io.berth.history.HistoryChecker;
 import io.berth.proof.harness.Soundness;
+import io.berth.proof.load.LatencySummary;
 import io.berth.proof.load.LoadCall;
 import io.berth.proof.load.LoadTally;
 import io.berth.schemas.protocol.PlacementKind;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,7 +45,9 @@ class DemoReportTest {
                         "nodes",
                         "workers",
                         "modelledLoad",
-                        "outage"),
+                        "outage",
+                        "probes",
+                        "coldStartWaits"),
                 List.copyOf(map.keySet()));
         assertEquals(
                 List.of("p50", "p99", "p999", "max"),
@@ -89,7 +96,17 @@ class DemoReportTest {
     private static DemoReport report(final OutageReport outage) {
         final DemoReport replay = report(1_000, 0, 0, 0, true);
         return new DemoReport(
-                1_000, replay.tally(), 1, 500, replay.soundness(), 3, 3, replay.evenness(), outage);
+                1_000,
+                replay.tally(),
+                1,
+                500,
+                replay.soundness(),
+                3,
+                3,
+                replay.evenness(),
+                outage,
+                replay.probes(),
+                replay.coldStarts());
     }
 
     private static DemoReport report(
@@ -129,6 +146,44 @@ class DemoReportTest {
                 3,
                 3,
                 new Evenness(),
-                OutageReport.NONE);
+                OutageReport.NONE,
+                probes(),
+                new ColdStarts(new LatencySummary(), new LatencySummary()));
+    }
+
+    @Test
+    void shouldShowTheKilledLeadersCostOnOneScreen() {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        report(new OutageReport(10_000, 390, 390, 10, 10))
+                .print(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        final List<String> lines = bytes.toString(StandardCharsets.UTF_8).lines().toList();
+
+        assertHas(
+                lines.toString(),
+                "decisions paused for 700 ms, and warm calls for 0 ms",
+                "1 s |" + " ".repeat(20) + "x",
+                "1 ms |" + " ".repeat(20) + ".",
+                "ran twice");
+        assertTrue(lines.size() <= 24, lines::toString);
+    }
+
+    /** Returns a booked and a logged call that start just after the kill. */
+    private static ProbeReport probes() {
+        return ProbeReport.of(
+                List.of(probe(0, 1)), List.of(probe(700, 701)), 0, new LatencySummary(), 0, 0L);
+    }
+
+    private static LoadCall probe(final long placedMs, final long endedMs) {
+        return new LoadCall(
+                0,
+                ClientEnd.RAN,
+                EndReason.NONE,
+                PlacementKind.WARM,
+                0,
+                placedMs * 1_000_000,
+                endedMs * 1_000_000,
+                0,
+                0,
+                1);
     }
 }

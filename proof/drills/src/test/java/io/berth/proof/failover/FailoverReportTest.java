@@ -157,7 +157,8 @@ class FailoverReportTest {
                         "dev",
                         1,
                         Map.of(),
-                        null),
+                        null,
+                        FailoverSettings.Means.SIGNAL),
                 rounds,
                 tally,
                 open,
@@ -165,6 +166,7 @@ class FailoverReportTest {
                 warmLost,
                 spurious,
                 0,
-                series);
+                series,
+                true);
     }
 }

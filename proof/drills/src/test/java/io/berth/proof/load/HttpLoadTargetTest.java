@@ -61,7 +61,12 @@ class HttpLoadTargetTest {
     /** Calls each function once, and returns the number of damaged results. */
     private int call(final long dueNs, final Duration deadline, final String... functions) {
         try (HttpLoadTarget target =
-                new HttpLoadTarget(server.getAddress(), 1, List.of(functions), 30, deadline)) {
+                new HttpLoadTarget(
+                        server.getAddress(),
+                        null,
+                        1,
+                        new EchoCalls(List.of(functions), 30),
+                        deadline)) {
             target.listener(ended::add);
             for (int i = 0; i < functions.length; i++) {
                 target.invoke(i, i, 0, dueNs);

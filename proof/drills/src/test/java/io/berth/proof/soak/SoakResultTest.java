@@ -28,6 +28,7 @@ class SoakResultTest {
 
     private final LoadTally tally = new LoadTally();
 
+    private List<Threshold> thresholds = List.of();
     private int damaged;
     private Boolean digestsEqual;
     private long doubleGranted;
@@ -52,7 +53,9 @@ class SoakResultTest {
                         null,
                         null,
                         null,
-                        SoakSettings.Maintenance.NONE);
+                        SoakSettings.Maintenance.NONE,
+                        null,
+                        thresholds);
         return new SoakResult(
                 settings,
                 tally,
