@@ -280,7 +280,7 @@ async function seesLoad() {
     await follow("Cluster");
     await see("#workers .states", /[12] busy/);
     await see("#workers .load", /^CPU load \d/);
-    await see("#workers .cores", /of [\d.]+ cores available/);
+    await see("#workers .cores", /other programs use [\d.]+ of [\d.]+ cores/);
   } finally {
     isLoading = false;
     await Promise.all(callers);
@@ -312,7 +312,7 @@ async function seesTroubledWorkers() {
     "CPU load 250\u00a0%",
     "CPU load is not reported",
   ]);
-  await see("li[data-key=crowded] .cores", "1 of 4 cores available");
+  await see("li[data-key=crowded] .cores", "other programs use 3 of 4 cores");
   assert.equal(await page.getAttribute("li[data-key=crowded] .others", "style"), "width: 75%;");
   assert.equal(await page.isVisible("li[data-key=older] .cpu"), false);
   await see(cell("member 0", "Role"), "leader");

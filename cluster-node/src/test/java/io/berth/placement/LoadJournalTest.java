@@ -242,7 +242,8 @@ class LoadJournalTest {
         fleet.worker("older", 0);
 
         final ClusterOverview overview = journal.overview();
-        assertEquals(new FleetLoad(6_000, 3_000, 1_500, 1, 1, 1, 0, 0), overview.load());
+        assertEquals(
+                new FleetLoad(6_000, 3_000, 1_500, 1, 1, 1, 0, 0, 6_000, 3_000), overview.load());
         assertEquals(
                 List.of(
                         new CpuFigures(8_000, 8_000, 0, false, true),

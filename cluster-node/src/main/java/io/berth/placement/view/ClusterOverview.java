@@ -117,6 +117,9 @@ public record ClusterOverview(
      * for them. Faulty workers count only in {@code faulty}.
      *
      * @param saturated workers whose demand exceeds their available CPU.
+     * @param hostCores like {@code cores}, but counts once the cores that workers of one host
+     *     share; 0 before release 0.5.
+     * @param hostAvailable the part of {@code hostCores} that is available.
      */
     public record FleetLoad(
             long cores,
@@ -126,8 +129,10 @@ public record ClusterOverview(
             int slow,
             int faulty,
             int queuedForCpu,
-            int queuedForStartSlot) {
+            int queuedForStartSlot,
+            long hostCores,
+            long hostAvailable) {
         /** The value when no load figures are available. */
-        public static final FleetLoad UNKNOWN = new FleetLoad(0, 0, 0, 0, 0, 0, 0, 0);
+        public static final FleetLoad UNKNOWN = new FleetLoad(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 }

@@ -19,6 +19,7 @@ import io.berth.schemas.protocol.PlacementKind;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.SandboxState;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.wire.CpuLoad;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -180,6 +181,9 @@ final class OverviewMaker {
         long demand = 0;
         int saturated = 0;
         int slow = 0;
+        long hostCores = 0;
+        long hostAvailable = 0;
+        final Map<String, Integer> availableOnHost = new TreeMap<>();
         for (int i = 0; i < state.candidates.size(); i++) {
             final CpuFigures cpu = CpuFigures.of(core, state.candidates.get(i));
             // A faulty worker starts no processes, so its idle CPUs would hide a saturation.
@@ -189,6 +193,15 @@ final class OverviewMaker {
                 demand += cpu.demand();
                 saturated += cpu.demand() > cpu.available() ? 1 : 0;
                 slow += cpu.slow() ? 1 : 0;
+                final String host = coresKey(state.candidates.get(i), cpu);
+                final Integer before = availableOnHost.get(host);
+                final int now =
+                        availableOnHost.merge(
+                                host,
+                                cpu.available(),
+                                (one, other) -> Math.min(cpu.cores(), one + other));
+                hostCores += before == null ? cpu.cores() : 0;
+                hostAvailable += now - (before == null ? 0 : before);
             }
         }
         return new FleetLoad(
@@ -199,7 +212,20 @@ final class OverviewMaker {
                 slow,
                 state.cpu.faulty(),
                 waits.queuedFor(RejectReason.NO_CPU) + board.heldCalls(NONE, true),
-                waits.queuedFor(RejectReason.NO_START_SLOT));
+                waits.queuedFor(RejectReason.NO_START_SLOT),
+                hostCores,
+                hostAvailable);
+    }
+
+    /**
+     * Workers at one address with the same whole cores share them. A fraction is a worker's own
+     * quota.
+     */
+    private String coresKey(final int worker, final CpuFigures cpu) {
+        final String endpoint = state.workers.get(worker, WorkerTable.ENDPOINT);
+        return cpu.cores() % CpuLoad.ONE != 0
+                ? endpoint
+                : endpoint.substring(0, endpoint.lastIndexOf(':') + 1) + '/' + cpu.cores();
     }
 
     private List<WorkerUse> workers() {

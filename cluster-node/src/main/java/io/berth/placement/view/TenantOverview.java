@@ -65,6 +65,7 @@ public record TenantOverview(
      * @param functions sandbox counts by name, for up to 16 functions and versions.
      * @param cpu the load of all tenants together.
      * @param labels the labels, separated by commas. Deployments choose a runtime by them.
+     * @param booked those of the busy sandboxes that hold only bookings, under which nothing runs.
      */
     public record Worker(
             String name,
@@ -75,5 +76,6 @@ public record TenantOverview(
             Map<SandboxState, Integer> sandboxes,
             Map<String, Integer> functions,
             CpuFigures cpu,
-            String labels) {}
+            String labels,
+            int booked) {}
 }

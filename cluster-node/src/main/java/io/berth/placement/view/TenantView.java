@@ -8,6 +8,7 @@ import io.berth.placement.WaitLedger;
 import io.berth.placement.state.FunctionTable;
 import io.berth.placement.state.IndexList;
 import io.berth.placement.state.IntColumn;
+import io.berth.placement.state.InvocationTable;
 import io.berth.placement.state.PlacementState;
 import io.berth.placement.state.RecordTable;
 import io.berth.placement.state.SandboxTable;
@@ -253,8 +254,10 @@ public final class TenantView {
         final Map<SandboxState, Integer> byState = new TreeMap<>();
         final Map<String, Integer> byName = new TreeMap<>();
         int usedMb = 0;
+        int booked = 0;
         for (final int sandbox : sandboxesOn(worker).toIntArray()) {
             usedMb += state.footprintMb(sandbox);
+            booked += isOnlyBooked(sandbox) ? 1 : 0;
             byState.merge(
                     SandboxState.get((short) sandboxes.get(sandbox, SandboxTable.STATE)),
                     1,
@@ -276,7 +279,21 @@ public final class TenantView {
                 byState,
                 byName,
                 CpuFigures.of(core, worker),
-                state.labels.text(table.get(worker, WorkerTable.LABELS)));
+                state.labels.text(table.get(worker, WorkerTable.LABELS)),
+                booked);
+    }
+
+    private boolean isOnlyBooked(final int sandbox) {
+        for (int slot = state.slots.first(sandbox); slot != NONE; slot = state.slots.next(slot)) {
+            final int holder = state.slots.holder(slot);
+            if (holder == NONE
+                    || !core.bookings.isBooking(holder)
+                    || state.invocations.get(holder, InvocationTable.RUNNING) != 0) {
+                return false;
+            }
+        }
+        return state.sandboxes.get(sandbox, SandboxTable.STATE) == SandboxState.BUSY.value()
+                && state.slots.first(sandbox) != NONE;
     }
 
     private IntArrayList sandboxesOn(final int worker) {

@@ -2,6 +2,7 @@ package io.berth.ops.admin;
 
 import io.berth.client.WorkerCpu;
 import io.berth.client.WorkerInfo;
+import io.berth.code.RuntimeLabels;
 import io.berth.ops.output.LoadText;
 import io.berth.ops.output.TextTable;
 import io.berth.placement.view.CpuFigures;
@@ -10,12 +11,16 @@ import io.berth.text.PlainText;
 import io.berth.wire.CpuLoad;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Lists workers with their load, as objects for JSON and as tables for people. */
 public final class WorkerList {
+    private static final int WIDTH = 100;
+
     private WorkerList() {}
 
     /** Describes all workers together, because a worker is slow only in comparison with others. */
@@ -71,10 +76,16 @@ public final class WorkerList {
                 .column("USED MB", worker -> worker.get("usedMb"))
                 .column("SANDBOXES", worker -> worker.get("sandboxes"))
                 .column("BUSY", worker -> worker.get("sandboxesBusy"))
-                .column("LABELS", one -> "".equals(one.get("labels")) ? "-" : one.get("labels"))
+                .column(
+                        "LABELS",
+                        one ->
+                                labels(one, false).isEmpty()
+                                        ? "-"
+                                        : String.join(",", labels(one, false)))
                 .column("MARKS", WorkerList::marks)
                 .column("HEARD MS AGO", one -> Math.round((double) one.get("lastHeardAgeMs")))
                 .print(out);
+        printRuntimes(workers, out);
         if (workers.stream().anyMatch(worker -> worker.get("cpu") != null)) {
             out.println();
             printLoad(workers, out);
@@ -86,6 +97,60 @@ public final class WorkerList {
                         worker.get("name"));
             }
         }
+    }
+
+    /** Returns the labels that a worker derives from its runtimes, or those that it was given. */
+    private static List<String> labels(
+            final Map<String, Object> worker, final boolean areAutomatic) {
+        return Arrays.stream(((String) worker.get("labels")).split(","))
+                .filter(
+                        label ->
+                                !label.isEmpty()
+                                        && RuntimeLabels.isAutomatic(label) == areAutomatic)
+                .toList();
+    }
+
+    /**
+     * A worker has a dozen such labels, and most workers have the same, so each list is printed
+     * once.
+     */
+    private static void printRuntimes(
+            final List<Map<String, Object>> workers, final PrintStream out) {
+        final Map<List<String>, List<String>> namesByLabels =
+                workers.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        worker -> labels(worker, true),
+                                        LinkedHashMap::new,
+                                        Collectors.mapping(
+                                                worker -> (String) worker.get("name"),
+                                                Collectors.toList())));
+        namesByLabels.remove(List.of());
+        namesByLabels.forEach(
+                (labels, names) -> {
+                    out.println();
+                    printWrapped(
+                            "runtime labels of",
+                            names.size() == workers.size() && names.size() > 1
+                                    ? List.of("all workers")
+                                    : names,
+                            out);
+                    printWrapped(" ", labels, out);
+                });
+    }
+
+    private static void printWrapped(
+            final String start, final List<String> items, final PrintStream out) {
+        final StringBuilder line = new StringBuilder(start);
+        for (int i = 0; i < items.size(); i++) {
+            if (i > 0 && line.length() + items.get(i).length() + 2 > WIDTH) {
+                out.println(line);
+                line.setLength(0);
+                line.append(' ');
+            }
+            line.append(' ').append(items.get(i)).append(i + 1 < items.size() ? "," : "");
+        }
+        out.println(line);
     }
 
     private static void printLoad(final List<Map<String, Object>> workers, final PrintStream out) {

@@ -364,7 +364,8 @@ public final class DeployCommand extends AppCommand {
         sections.print(tenant(), safeguards, unchecked);
         sections.printVerdict(record.current() != null);
         packs.warnings().forEach(warning -> output.tell("warning: " + warning));
-        RuntimeNeeds.of(application, packs, plan.cluster, local.isDown()).forEach(output::warn);
+        RuntimeNeeds.of(application, packs, plan.cluster, local.isDown(), isDryRun)
+                .forEach(output::warn);
         return report;
     }
 

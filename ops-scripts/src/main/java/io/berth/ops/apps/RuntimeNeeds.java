@@ -3,6 +3,7 @@ package io.berth.ops.apps;
 import io.berth.deploy.AppCluster;
 import io.berth.ops.runtimes.RuntimeAdvice;
 import io.berth.templates.Application;
+import io.berth.templates.FunctionSpec;
 import java.util.List;
 
 /** Finds the interpreters and SDKs that a plan needs and workers lack. */
@@ -14,12 +15,14 @@ final class RuntimeNeeds {
      *
      * @param cluster null if the plan is not compared with a cluster.
      * @param isLocal whether this host would then run the functions.
+     * @param namesVersions false if each function's deployment will warn about its version anyway.
      */
     static List<String> of(
             final Application application,
             final CodePacks packs,
             final AppCluster cluster,
-            final boolean isLocal) {
+            final boolean isLocal,
+            final boolean namesVersions) {
         if (cluster == null && !isLocal) {
             return List.of();
         }
@@ -27,9 +30,13 @@ final class RuntimeNeeds {
                 cluster == null
                         ? RuntimeAdvice.ofThisHost()
                         : RuntimeAdvice.ofCluster(cluster.catalog.nodes, cluster.tenant);
-        application
-                .functions()
-                .forEach(one -> advice.check(one.name(), one.runtime(), packs.archivesOf(one)));
+        for (final FunctionSpec one : application.functions()) {
+            if (namesVersions) {
+                advice.check(one.name(), one.runtime(), packs.archivesOf(one));
+            } else {
+                advice.checkImports(one.name(), one.runtime(), packs.archivesOf(one));
+            }
+        }
         return advice.warnings();
     }
 }

@@ -25,8 +25,6 @@ public record ClusterSurvey(
         NodeView leader,
         ClusterOverview cell,
         List<String> problems) {
-    /** The tolerated follower lag. A busy log grows between the queries to different nodes. */
-    private static final long LAG_BYTES = 8 << 20;
 
     /** Queries all nodes. A node that does not respond is listed in {@link #problems}. */
     public static ClusterSurvey at(final RemoteCluster cluster) {
@@ -76,7 +74,8 @@ public record ClusterSurvey(
             final Consumer<String> problems) {
         if (leader != null && !node.isSettled()) {
             problems.accept("is not following the leader yet");
-        } else if (leader != null && leader.commitPosition() - node.commitPosition() > LAG_BYTES) {
+        } else if (leader != null
+                && leader.commitPosition() - node.commitPosition() > Quorum.LAG_BYTES) {
             problems.accept(
                     "lags by "
                             + (leader.commitPosition() - node.commitPosition() >> 20)

@@ -198,9 +198,9 @@ public final class StatusTool {
                 .column("ROLE", node -> node.get("role"))
                 .column("TERM", node -> node.get("term"))
                 .column("COMMITTED", node -> node.get("commitPositionBytes"))
-                .column("AT POSITION", node -> node.get("digestPositionBytes"))
-                .column("ROLLING", node -> node.get("rollingDigest"))
-                .column("STRUCTURAL", node -> node.get("structuralDigest"))
+                .column("DIGESTS AT", node -> node.get("digestPositionBytes"))
+                .column("DIGEST OF DECISIONS", node -> node.get("rollingDigest"))
+                .column("DIGEST OF STATE", node -> node.get("structuralDigest"))
                 .print(out);
         nodes.stream()
                 .map(node -> node.get("whyDown"))
@@ -276,7 +276,7 @@ public final class StatusTool {
                 state.get("sandboxesStopping"),
                 state.get("sandboxesLost"));
         out.printf(
-                "tables       functions %s, tenants %s, clients %s; repairs %s, ignored %s%n",
+                "tables       functions %s, tenants %s, clients %s%nrecovered    %s differences from workers' reports repaired, %s late or repeated messages ignored%n",
                 state.get("functions"),
                 state.get("tenants"),
                 state.get("clients"),

@@ -67,10 +67,10 @@ final class Rates {
         for (int bucket = 0; bucket < counts.length - 1; bucket++) {
             left -= counts[bucket];
             if (left <= 0) {
-                return "<" + PlainText.duration(Latency.boundNs(bucket));
+                return "under " + PlainText.duration(Latency.boundNs(bucket));
             }
         }
-        return ">" + PlainText.duration(Latency.boundNs(counts.length - 2));
+        return "over " + PlainText.duration(Latency.boundNs(counts.length - 2));
     }
 
     /** Returns each function's rates, the busiest first. */

@@ -21,7 +21,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -189,13 +188,8 @@ public final class TopScreen {
             final ClusterOverview cell, final Rates rates, final List<String> lines) {
         lines.add("placed/s  " + parts(rates.of(ClusterOverview::placements)));
         lines.add("ended/s   " + parts(rates.of(ClusterOverview::ends)));
-        lines.add(
-                "p50, p99  wait "
-                        + latency(rates, ClusterOverview::waits)
-                        + "   run "
-                        + latency(rates, ClusterOverview::runs)
-                        + "   start "
-                        + latency(rates, ClusterOverview::starts));
+        lines.add("median    " + latencies(rates, 0.5));
+        lines.add("p99       " + latencies(rates, 0.99));
         lines.add(
                 "now       in flight %s, queued %s, clients %s, memory %s of %s MB"
                         .formatted(
@@ -215,13 +209,15 @@ public final class TopScreen {
     private static void addLoad(final ClusterOverview cell, final List<String> lines) {
         final ClusterOverview.FleetLoad load = cell.load();
         if (load.available() > 0) {
+            final boolean knowsHosts = load.hostAvailable() > 0;
+            final long available = knowsHosts ? load.hostAvailable() : load.available();
             lines.add(
                     "cpu       load %s: demand %s, available %s of %s cores"
                             .formatted(
-                                    LoadText.load((double) load.demand() / load.available()),
+                                    LoadText.load((double) load.demand() / available),
                                     LoadText.cores(load.demand()),
-                                    LoadText.cores(load.available()),
-                                    LoadText.cores(load.cores())));
+                                    LoadText.cores(available),
+                                    LoadText.cores(knowsHosts ? load.hostCores() : load.cores())));
         }
         if (load.queuedForCpu() + load.queuedForStartSlot() > 0) {
             lines.add(
@@ -235,10 +231,12 @@ public final class TopScreen {
         }
     }
 
-    private static String latency(
-            final Rates rates, final Function<ClusterOverview, ClusterOverview.Latency> which) {
-        final String median = rates.percentile(which, 0.5);
-        return median.equals("-") ? median : median + ", " + rates.percentile(which, 0.99);
+    private static String latencies(final Rates rates, final double share) {
+        return "wait %s, run %s, start %s"
+                .formatted(
+                        rates.percentile(ClusterOverview::waits, share),
+                        rates.percentile(ClusterOverview::runs, share),
+                        rates.percentile(ClusterOverview::starts, share));
     }
 
     /** Formats the total, followed by its parts in descending order. */

@@ -96,11 +96,12 @@ class TopScreenTest {
         look(1, 22, 1_300);
         assertShows(
                 "placed/s 150 (warm 150)",
-                "p50, p99 wait <2.5 ms, <2.5 ms run <2.5 ms, <2.5 ms start <2.5 ms, <2.5 ms",
+                "median wait under 2.5 ms, run under 2.5 ms, start under 2.5 ms",
+                "p99 wait under 2.5 ms, run under 2.5 ms, start under 2.5 ms",
                 "WARN worker w is DEAD",
                 "WARN calls wait at the limit of tenant t",
                 "t/0?" + "f".repeat(19) + "~ 150 2 0 0 0 - 0",
-                "and 35 more",
+                "and 36 more",
                 "t 5 5 3",
                 "w DEAD 0 4 1 0 50");
     }
@@ -133,7 +134,7 @@ class TopScreenTest {
     void shouldShowTheLoadOfWorkersAndNameAFaultyOne() {
         rows = 30;
         queuedForCpu = 120;
-        load = new FleetLoad(20_000, 13_500, 27_000, 1, 1, 1, 120, 3);
+        load = new FleetLoad(24_000, 15_000, 27_000, 1, 1, 1, 120, 3, 20_000, 13_500);
         workers =
                 List.of(
                         worker("older", WorkerState.ACTIVE, CpuFigures.UNKNOWN),
@@ -160,7 +161,7 @@ class TopScreenTest {
     void shouldShowTheErrorsOfAFunctionAndWarnOfThem() {
         look(1, 0, 0);
         final CallStats stats =
-                new CallStats(8, 2, 1, 0, 0, 0, 5_000_000_000L, 40L << 20, new long[] {8});
+                new CallStats(8, 2, 1, 0, 0, 900_000, 5_000_000_000L, 40L << 20, new long[] {8});
         screen.show(
                 List.of(
                         new VersionActivity(

@@ -86,12 +86,33 @@ public record CallStats(
         double rank = quantile * invocations;
         for (int bucket = 0; bucket < durations.length; bucket++) {
             if (durations[bucket] > 0 && rank <= durations[bucket]) {
-                final long fromNs = bucket == 0 ? 0 : boundNs(bucket - 1);
-                return fromNs + (long) ((boundNs(bucket) - fromNs) * rank / durations[bucket]);
+                final long fromNs = floorNs(bucket);
+                return agreeingWithSum(
+                        bucket,
+                        fromNs + (long) ((boundNs(bucket) - fromNs) * rank / durations[bucket]));
             }
             rank -= durations[bucket];
         }
         return 0;
+    }
+
+    /**
+     * Limits the estimate for one call to what the total duration allows, which is exact for a
+     * single call.
+     */
+    private long agreeingWithSum(final int bucket, final long estimateNs) {
+        double mostNs = durationNs + floorNs(bucket);
+        double leastNs = durationNs + boundNs(bucket);
+        for (int other = 0; other < durations.length; other++) {
+            mostNs -= (double) durations[other] * floorNs(other);
+            leastNs -= (double) durations[other] * boundNs(other);
+        }
+        final boolean isConsistent = mostNs >= floorNs(bucket) && leastNs <= boundNs(bucket);
+        return isConsistent ? (long) Math.max(leastNs, Math.min(mostNs, estimateNs)) : estimateNs;
+    }
+
+    private static long floorNs(final int bucket) {
+        return bucket == 0 ? 0 : boundNs(bucket - 1);
     }
 
     @Override

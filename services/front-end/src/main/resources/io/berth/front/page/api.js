@@ -14,7 +14,8 @@
  * @typedef {{runs: number, runNs: number, runBuckets: number[], waitNs: number, cold: number,
  *   refused: number}} Counts
  * @typedef {{name: string, state: string, zone: number, memoryMb: number, usedMb: number,
- *   sandboxes: Record<string, number>, functions: Record<string, number>, cpu?: CpuFigures}} WorkerUse
+ *   sandboxes: Record<string, number>, functions: Record<string, number>, cpu?: CpuFigures,
+ *   booked?: number}} WorkerUse
  * @typedef {{cores: number, available: number, demand: number, slow: boolean,
  *   faulty: boolean}} CpuFigures in millicores; a leader of release 0.2 sends none
  * @typedef {{timeMs: number, worker: string, function: string, requestId: string, level: string,

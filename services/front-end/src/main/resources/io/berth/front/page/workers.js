@@ -43,7 +43,7 @@ function showLoad(row, cpu) {
   const { cores, available, demand } = cpu;
   const texts = {
     ".load": `CPU load ${number(Math.round((100 * demand) / available))}\u00a0%`,
-    ".cores": `· ${number(available / MILLICORES)} of ${number(cores / MILLICORES)} cores available`,
+    ".cores": `· other programs use ${number((cores - available) / MILLICORES)} of ${number(cores / MILLICORES)} cores`,
   };
   fill(texts, row);
   find(".demand", row).style.width = `${(100 * Math.min(demand, available)) / cores}%`;
@@ -55,7 +55,12 @@ function showLoad(row, cpu) {
  * @param {WorkerUse} worker
  */
 function showWorker(row, worker) {
-  const states = Object.entries(worker.sandboxes).sort();
+  const { booked = 0, sandboxes } = worker;
+  // The balancer counts a booked sandbox as busy, even while nothing runs in it.
+  const counts = { ...sandboxes, BUSY: (sandboxes.BUSY ?? 0) - booked, BOOKED: booked };
+  const states = Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .sort();
   const functions = Object.entries(worker.functions);
   const all = states.reduce((sum, [, count]) => sum + count, 0);
   const unnamed = functions.reduce((rest, [, count]) => rest - count, all);

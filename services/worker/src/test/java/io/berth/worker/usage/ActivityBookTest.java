@@ -34,7 +34,7 @@ class ActivityBookTest {
         assertEquals(1_111, version.totals().values().iterator().next().invocations());
         assertEquals(10, activity.minutes().get(0).invocations());
         assertEquals(1_100, activity.minutes().get(59).invocations());
-        assertEquals(1_500_000, version.hour().quantileNs(0.5));
+        assertEquals(2_000_000, version.hour().quantileNs(0.5));
     }
 
     @Test
