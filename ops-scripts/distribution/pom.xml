@@ -49,12 +49,13 @@
 
   <profiles>
     <profile>
-      <!-- target/berth_<version>_all.deb. A profile, so that ops-scripts/berth does not even fetch its plugins. -->
+      <!-- The two packages in target. A profile, so that ops-scripts/berth does not even fetch its plugins. -->
       <id>deb</id>
       <activation><property><name>!skipDeb</name></property></activation>
       <properties>
         <berth.dist>${project.basedir}/../src/main/dist</berth.dist>
         <berth.deb>${project.build.directory}/berth_${project.version}_all.deb</berth.deb>
+        <berth.tools.deb>${project.build.directory}/berth-tools_${project.version}_all.deb</berth.tools.deb>
       </properties>
       <build>
         <plugins>
@@ -141,7 +142,25 @@
                 <data><type>link</type><linkName>/usr/bin/berth-service</linkName><linkTarget>../share/berth/bin/berth-service</linkTarget></data>
               </dataSet>
             </configuration>
-            <executions><execution><phase>package</phase><goals><goal>jdeb</goal></goals></execution></executions>
+            <executions>
+              <execution><phase>package</phase><goals><goal>jdeb</goal></goals></execution>
+              <execution>
+                <id>tools</id><phase>package</phase><goals><goal>jdeb</goal></goals>
+                <configuration>
+                  <deb>${berth.tools.deb}</deb>
+                  <controlDir>${project.basedir}/src/deb/tools</controlDir>
+                  <dataSet combine.self="override">
+                    <data>
+                      <type>archive</type><src>${project.basedir}/../target/berth-${project.version}.tar.gz</src>
+                      <includes>*/lib/proof/*.jar</includes>
+                      <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/berth</prefix><filemode>644</filemode></mapper>
+                    </data>
+                    <data><type>link</type><linkName>/usr/share/doc/berth-tools</linkName><linkTarget>berth</linkTarget></data>
+                    <data><type>file</type><src>${project.basedir}/src/deb/tools.lintian-overrides</src><dst>/usr/share/lintian/overrides/berth-tools</dst></data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -151,7 +170,7 @@
             <!-- The tests need the package. -->
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <systemPropertyVariables><deb>${berth.deb}</deb></systemPropertyVariables>
+              <systemPropertyVariables><deb>${berth.deb}</deb><tools.deb>${berth.tools.deb}</tools.deb></systemPropertyVariables>
             </configuration>
             <executions><execution><phase>integration-test</phase><goals><goal>test</goal></goals></execution></executions>
           </plugin>

@@ -86,7 +86,7 @@ final class UsageErrors {
                 && !command.getSubcommands().containsKey(word)) {
             return "'"
                     + word
-                    + "' needs lib/proof, which this installation lacks; run it from the archive or from a clone";
+                    + "' needs lib/proof, which this installation lacks; install the package berth-tools, or run it from the archive";
         }
         return "unknown command '"
                 + PlainText.printable(word)

@@ -23,13 +23,28 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the tools of Debian, systemd and Prometheus say of the package. */
 @Tag("long")
 class PackageTest {
+    private static final String TOOLS = System.getProperty("tools.deb");
+
     @TempDir private Path directory;
 
     @Test
     void shouldPassLintianWithoutAWarning() throws Exception {
         Program.require("lintian");
         try (Installation host = new Installation(directory)) {
-            host.run(0, "lintian", "--fail-on", "error,warning", Installation.DEB.toString());
+            host.run(
+                    0, "lintian", "--fail-on", "error,warning", Installation.DEB.toString(), TOOLS);
+        }
+    }
+
+    @Test
+    void shouldGetTheTestingCommandsFromTheSecondPackage() {
+        try (Installation host = new Installation(directory)) {
+            assertHas(host.type(2, "berth soak"), "install the package berth-tools");
+
+            host.run(0, "dpkg-deb", "--extract", TOOLS, ".");
+
+            assertHas(host.type(0, "berth soak --help"), "--threshold");
+            assertHas(host.type(0, "berth failover --help"), "--by");
         }
     }
 
