@@ -14,6 +14,7 @@ import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,6 +45,9 @@ public final class Guide implements AutoCloseable {
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(sh|text)\n(.*?)^```$");
 
+    private static final Pattern FILE =
+            Pattern.compile("(?ms)`([\\w./]+)`:\n\n```\\w+\n(.*?)^```$");
+
     private final Path directory;
     private final Path programs;
     private final Map<String, String> variables = new HashMap<>();
@@ -73,6 +77,12 @@ public final class Guide implements AutoCloseable {
         return this;
     }
 
+    /** Puts a copy of a script on the path, beside {@code berth}. */
+    public void copyProgram(final Path script) throws IOException {
+        Files.copy(
+                script, programs.resolve(script.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
     /** Sets an environment variable of the shell. */
     public Guide variable(final String name, final String value) {
         variables.put(name, value);
@@ -90,6 +100,19 @@ public final class Guide implements AutoCloseable {
     public Guide freePorts(final int... shown) {
         for (final int port : shown) {
             page = page.replaceAll("\\b" + port + "\\b", String.valueOf(ports.next()));
+        }
+        return this;
+    }
+
+    /**
+     * Writes each block that follows a file name and a colon, as in {@code `pom.xml`:}, into that
+     * file.
+     */
+    public Guide withFiles() throws IOException {
+        for (final MatchResult block : FILE.matcher(page).results().toList()) {
+            final Path file = directory.resolve(block.group(1));
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, block.group(2));
         }
         return this;
     }
