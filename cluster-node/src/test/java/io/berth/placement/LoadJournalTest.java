@@ -257,6 +257,19 @@ class LoadJournalTest {
     }
 
     @Test
+    void shouldCountTheCoresOfASharedHostOnce() {
+        fleet.address = "10.0.0.1";
+        fleet.report(fleet.worker("first", 2), host -> host.available = 1_500);
+        fleet.report(fleet.worker("second", 2), host -> host.available = 1_500);
+        fleet.address = "10.0.0.2";
+        fleet.report(fleet.worker("apart", 2), host -> host.available = 500);
+
+        final FleetLoad load = journal.overview().load();
+        assertEquals(List.of(6_000L, 3_500L), List.of(load.cores(), load.available()));
+        assertEquals(List.of(4_000L, 2_500L), List.of(load.hostCores(), load.hostAvailable()));
+    }
+
+    @Test
     void shouldDecideTheSameWithoutAJournal() {
         assertEquals(digestAfterABurst(new LoadedCluster()), digestAfterABurst(fleet));
     }

@@ -69,7 +69,7 @@ public record CodeRoots(List<Root> roots, List<Root> tenantDocuments, int next) 
             final String code) {
         if (kind == SandboxKind.PROCESS.value()) {
             roots.add(root(state, function, code));
-        } else if (kind == SandboxKind.HANDLER.value() && !CodeContent.manifestIn(code).isEmpty()) {
+        } else if (kind == SandboxKind.HANDLER.value()) {
             roots.add(root(state, function, CodeContent.manifestIn(code)));
         }
     }

@@ -12,6 +12,7 @@ import io.berth.placement.message.VersionMessages.Guard;
 import io.berth.schemas.protocol.FunctionAction;
 import io.berth.schemas.protocol.SandboxKind;
 import io.berth.storage.Sha256;
+import io.berth.wire.CodeContent;
 import io.berth.wire.Route;
 import java.util.HashSet;
 import java.util.List;
@@ -23,12 +24,16 @@ class CodeRootsTest {
     private final Publisher operator = new Publisher(cell);
 
     private void deploy(final String digit) {
+        deploy(SandboxKind.PROCESS, digit.repeat(64));
+    }
+
+    private void deploy(final SandboxKind kind, final String code) {
         cell.function(
                 new PlacementCommands.FunctionSettings(
                         "acme",
                         "f",
-                        SandboxKind.PROCESS,
-                        digit.repeat(64),
+                        kind,
+                        code,
                         Cell.MS,
                         Cell.MS,
                         0,
@@ -77,6 +82,16 @@ class CodeRootsTest {
         assertEquals(Set.of("acme 1", "acme 3", "acme 4", "acme d"), roots());
         operator.delete("f");
         assertEquals(Set.of(), roots());
+    }
+
+    @Test
+    void shouldNameTheStoredJarOfAnInProcessFunctionAndOfItsRollback() {
+        for (final String digit : List.of("1", "2", "3")) {
+            deploy(
+                    SandboxKind.HANDLER,
+                    CodeContent.withManifest("f.jar#F@0123456789abcdef", digit.repeat(64), false));
+        }
+        assertEquals(Set.of("acme 2", "acme 3"), roots());
     }
 
     @Test

@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.client.WorkerCpu;
 import io.berth.client.WorkerInfo;
 import io.berth.schemas.protocol.WorkerState;
+import io.berth.wire.LabelText;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class WorkerListTest {
@@ -38,6 +41,11 @@ class WorkerListTest {
 
     private static WorkerInfo worker(
             final String name, final WorkerState state, final WorkerCpu cpu) {
+        return worker(name, state, cpu, "");
+    }
+
+    private static WorkerInfo worker(
+            final String name, final WorkerState state, final WorkerCpu cpu, final String labels) {
         return new WorkerInfo(
                 1,
                 1,
@@ -51,7 +59,7 @@ class WorkerListTest {
                 state,
                 name,
                 "host:1",
-                "",
+                labels,
                 0,
                 0,
                 cpu != null && cpu.faulty(),
@@ -81,6 +89,25 @@ class WorkerListTest {
                         "older        -          -     -       -     -      -  not reported",
                         "FAULTY: worker broken cannot start processes; see its log for the problem on its host"),
                 lines.subList(6, lines.size()));
+    }
+
+    @Test
+    void shouldPrintSharedRuntimeLabelsOnceAndWithinAHundredColumns() {
+        final String runtimes =
+                IntStream.range(10, 30)
+                        .mapToObj(minor -> LabelText.PREFERRED + "python3." + minor)
+                        .collect(Collectors.joining(","));
+        final List<String> lines =
+                printed(
+                        List.of(
+                                worker("a", WorkerState.ACTIVE, null, "gpu," + runtimes),
+                                worker("b", WorkerState.ACTIVE, null, runtimes)));
+
+        assertTrue(lines.get(1).matches("a +ACTIVE .* gpu .*"), lines.get(1));
+        assertEquals("runtime labels of all workers", lines.get(4));
+        final List<String> wrapped = lines.subList(5, lines.size());
+        assertEquals(runtimes, String.join("", wrapped).replace(" ", ""));
+        assertTrue(wrapped.stream().allMatch(line -> line.length() <= 100), wrapped::toString);
     }
 
     @Test

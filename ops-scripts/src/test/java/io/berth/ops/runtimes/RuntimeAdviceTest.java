@@ -123,4 +123,17 @@ class RuntimeAdviceTest {
                 sure.warnings());
         assertEquals(List.of(), unsure.warnings());
     }
+
+    @Test
+    void shouldLeaveAMissingVersionToTheDeploymentThatWarnsOfIt() throws IOException {
+        final RuntimeAdvice advice = advice(true);
+        advice.checkImports("plain", "nodejs24.x", List.of(zip("a.js", "")));
+        assertEquals(List.of(), advice.warnings());
+
+        advice.checkImports("f", "python3.11", List.of(zip("a.py", "import boto3")));
+        assertEquals(
+                List.of(
+                        "workers lack boto3 for python3.11 (needed by f): run 'berth runtimes install python3.11' on each worker's host"),
+                advice.warnings());
+    }
 }

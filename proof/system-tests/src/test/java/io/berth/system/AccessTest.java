@@ -32,6 +32,7 @@ import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.Signal;
 import io.berth.ops.local.Supervisor;
+import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
 import io.berth.schemas.protocol.FunctionResolvedDecoder;
 import io.berth.schemas.protocol.HelloRejectedDecoder;
@@ -40,6 +41,7 @@ import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.RejectedDecoder;
+import io.berth.schemas.protocol.ResolveFunctionEncoder;
 import io.berth.schemas.protocol.ResumeSessionEncoder;
 import io.berth.wire.AccessList;
 import io.berth.wire.Grant;
@@ -101,6 +103,7 @@ class AccessTest {
                 refuseOtherRoles(shop);
                 hideOtherTenants();
                 refuseForgedSessions();
+                explainAMalformedMessage();
                 replaceTheLeader(shop);
                 rotateTheWorker(shop);
                 withdraw(shop);
@@ -238,6 +241,18 @@ class AccessTest {
             forger.ask(() -> forger.resolve("shop", "f"), FunctionResolvedDecoder.TEMPLATE_ID);
         }
         assertTrue(known().isRequired());
+    }
+
+    /** The rights of a restricted key cannot be checked for such a message. */
+    private void explainAMalformedMessage() {
+        try (RawSession caller = raw("shop")) {
+            final UnsafeBuffer message = new UnsafeBuffer(new byte[256]);
+            new ResolveFunctionEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
+            message.putShort(
+                    MessageHeaderEncoder.versionEncodingOffset(), (short) FeatureLevel.NEWEST);
+            caller.offer(message, 0, MessageHeaderEncoder.ENCODED_LENGTH + 1);
+            assertHas(caller.awaitProblemWith(ResolveFunctionEncoder.TEMPLATE_ID), "malformed");
+        }
     }
 
     private void replaceTheLeader(final BerthClient shop) {

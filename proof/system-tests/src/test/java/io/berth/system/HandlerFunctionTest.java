@@ -16,10 +16,13 @@ import io.berth.schemas.protocol.SandboxKind;
 import io.berth.testing.Zip;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AutoClose;
@@ -109,6 +112,25 @@ class HandlerFunctionTest {
         assertEquals(
                 "first", cluster.client().invoke(TENANT + "/echo:1", new byte[0]).join().text());
         cluster.assertSound();
+    }
+
+    @Test
+    void shouldUseTheJarsPathIfTheCodeStoreIsFullButNeverDropVariables() throws Exception {
+        final byte[] ballast = new byte[2 << 20];
+        new Random(1).nextBytes(ballast);
+        final Path jar = jar();
+        try (FileSystem zip = FileSystems.newFileSystem(jar)) {
+            Files.write(zip.getPath("ballast"), ballast);
+        }
+        cluster.berth().ok("tenants set", TENANT, "--code-quota", "1");
+        final Object[] function = {TENANT + "/echo", "--handler", jar + "#example.Echo"};
+
+        cluster.berth().expect(1, "functions create --env WORD=lost", function).has("quota");
+        cluster.berth()
+                .expect(0, "functions create", function)
+                .has("every worker needs the jar", "quota");
+
+        assertEquals("null", call(new byte[0]).text());
     }
 
     private InvocationResult call(final byte[] payload) throws Exception {

@@ -1,5 +1,6 @@
 package io.berth.system;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.aeron.Aeron;
@@ -19,6 +20,7 @@ import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RefuseReason;
 import io.berth.schemas.protocol.ResolveFunctionEncoder;
 import io.berth.schemas.protocol.SandboxState;
+import io.berth.schemas.protocol.UndecodableDecoder;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.schemas.protocol.WorkerEventsEncoder;
 import io.berth.schemas.protocol.WorkerHelloEncoder;
@@ -308,6 +310,18 @@ final class RawSession implements AutoCloseable {
             fail("no message of template " + templateId + " came");
         }
         return found[0];
+    }
+
+    /** Waits for the reason why a message of this template was undecodable. */
+    String awaitProblemWith(final int templateId) {
+        final UndecodableDecoder reason =
+                new UndecodableDecoder()
+                        .wrapAndApplyHeader(
+                                await(UndecodableDecoder.TEMPLATE_ID),
+                                0,
+                                new MessageHeaderDecoder());
+        assertEquals(templateId, reason.templateId());
+        return reason.problem();
     }
 
     @Override

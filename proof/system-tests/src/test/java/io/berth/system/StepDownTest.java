@@ -11,10 +11,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.client.InvocationResult;
 import io.berth.client.InvokeOptions;
+import io.berth.config.IngressEndpoints;
+import io.berth.node.control.ControlClient;
 import io.berth.ops.local.LocalProcess;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
@@ -82,6 +86,35 @@ class StepDownTest {
                 "has the same state",
                 "gap:");
         assertNotEquals(leader.node(), cluster.leader().node());
+        cluster.assertSound();
+    }
+
+    @Test
+    void shouldKeepServingIfTheSuccessorDiesDuringTheStepDown() throws IOException {
+        cluster.createFunction("f", Duration.ofSeconds(5));
+        final NodeView leader = cluster.leader();
+        final int successor = (leader.node() + 1) % 3;
+        final List<ControlClient> nodes =
+                IngressEndpoints.addresses(cluster.ingress()).stream()
+                        .map(address -> new ControlClient(address, null))
+                        .toList();
+        for (final ControlClient node : nodes) {
+            node.preferLeader(successor);
+        }
+        cluster.strike(Signal.KILL, cluster.node(successor));
+        eventually("the node to exit", () -> !cluster.node(successor).isRunning());
+
+        // Whether the leader still steps down depends on whether the log has grown since the kill.
+        try {
+            nodes.get(leader.node()).stepDown(leader.term(), successor);
+        } catch (final IOException refusal) {
+            assertHas(refusal.getMessage(), "has not caught up");
+        }
+
+        final InvocationResult result =
+                cluster.invoke("f", Duration.ofMillis(1), Duration.ofSeconds(60)).join();
+        assertTrue(result.isOk(), result::toString);
+        cluster.restartNode(successor);
         cluster.assertSound();
     }
 

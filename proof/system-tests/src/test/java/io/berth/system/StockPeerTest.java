@@ -2,15 +2,12 @@ package io.berth.system;
 
 import static io.berth.system.TestCluster.oneNode;
 import static io.berth.testing.Texts.assertHas;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.driver.MediaDriver;
 import io.berth.placement.state.FeatureLevel;
 import io.berth.schemas.protocol.ClientHelloEncoder;
 import io.berth.schemas.protocol.ClientWelcomeDecoder;
-import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
-import io.berth.schemas.protocol.UndecodableDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,8 +18,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("concurrent")
 class StockPeerTest {
-    private static final int VERSION_OFFSET = 6;
-
     @Test
     void shouldGetAResponseOrAReasonWithTheCodecsOfALaterSchema() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
@@ -33,7 +28,8 @@ class StockPeerTest {
                         .nonceLow(2)
                         .slotsWanted(1)
                         .limit();
-        buffer.putShort(VERSION_OFFSET, (short) (FeatureLevel.NEWEST + 1));
+        buffer.putShort(
+                MessageHeaderEncoder.versionEncodingOffset(), (short) (FeatureLevel.NEWEST + 1));
         try (TestCluster cluster = TestCluster.of(oneNode());
                 MediaDriver driver = RawSession.launchDriver();
                 RawSession session = new RawSession(driver, cluster.ingress())) {
@@ -42,22 +38,15 @@ class StockPeerTest {
 
             buffer.putShort(0, (short) (buffer.getShort(0) + Long.BYTES));
             session.offer(buffer, 0, length + Long.BYTES);
-            assertHas(problemOf(session), "has the layout of schema version", "feature level");
+            assertHas(
+                    session.awaitProblemWith(ClientHelloEncoder.TEMPLATE_ID),
+                    "has the layout of schema version",
+                    "feature level");
 
-            buffer.putShort(VERSION_OFFSET, (short) FeatureLevel.NEWEST);
+            buffer.putShort(
+                    MessageHeaderEncoder.versionEncodingOffset(), (short) FeatureLevel.NEWEST);
             session.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + 1);
-            assertHas(problemOf(session), "malformed");
+            assertHas(session.awaitProblemWith(ClientHelloEncoder.TEMPLATE_ID), "malformed");
         }
-    }
-
-    private static String problemOf(final RawSession session) {
-        final UndecodableDecoder reason =
-                new UndecodableDecoder()
-                        .wrapAndApplyHeader(
-                                session.await(UndecodableDecoder.TEMPLATE_ID),
-                                0,
-                                new MessageHeaderDecoder());
-        assertEquals(ClientHelloEncoder.TEMPLATE_ID, reason.templateId());
-        return reason.problem();
     }
 }

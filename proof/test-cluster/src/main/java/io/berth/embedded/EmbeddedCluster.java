@@ -89,7 +89,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     /** Ignores the environment and system properties, which may be meant for a real cluster. */
-    private static NodeConfiguration configuration(final Path directory, final KeyFile.Entry key) {
+    static NodeConfiguration configuration(final Path directory, final KeyFile.Entry key) {
         final Path keys = directory.resolve("keys");
         KeyFile.write(keys, List.of(key));
         final FreePorts ports = new FreePorts();
