@@ -31,6 +31,8 @@ public final class EndText {
                                     + function
                                     + ": an operator can grant it with 'berth keys add'"
                             : rejection.problem());
+        } else if (reason == EndReason.UNKNOWN_FUNCTION && !function.isEmpty()) {
+            add(line, "function " + function + " does not exist");
         } else if (end == ClientEnd.NOT_RUN && rejection.reason() != EndReason.NONE) {
             if (reason == rejection.reason()) {
                 addRejection(line, function, rejection);

@@ -6,7 +6,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /**
@@ -118,7 +120,7 @@ public final class IngressEndpoints {
 
     /** Returns the local IP literal of the route to the first routable endpoint. Sends nothing. */
     public static String localAddressTowards(final String endpoints) {
-        final StringJoiner failures = new StringJoiner("; ");
+        final Set<String> failures = new LinkedHashSet<>();
         for (final String endpoint : endpoints.split(",")) {
             final int port = Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
             try (DatagramSocket socket = new DatagramSocket()) {
@@ -128,12 +130,16 @@ public final class IngressEndpoints {
                 final String literal = scope < 0 ? address : address.substring(0, scope);
                 return literal.indexOf(':') < 0 ? literal : '[' + literal + ']';
             } catch (final UnknownHostException ex) {
-                failures.add("no address is known for " + host(endpoint));
+                failures.add(
+                        endpoint.contains("://")
+                                ? "give a node's address as HOST:PORT, and not a URL"
+                                : "no address is known for " + host(endpoint));
             } catch (final IOException | RuntimeException ex) {
                 failures.add(host(endpoint) + ": " + ex.getMessage());
             }
         }
-        throw new IllegalArgumentException("no node can be reached: " + failures);
+        throw new IllegalArgumentException(
+                "no node can be reached: " + String.join("; ", failures));
     }
 
     /** Returns an endpoint's host, without the brackets of an IPv6 literal. */

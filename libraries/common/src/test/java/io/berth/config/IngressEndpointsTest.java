@@ -84,4 +84,15 @@ class IngressEndpointsTest {
             assertEquals("0=a:1", IngressEndpoints.ofTurn("0=a:1", turn));
         }
     }
+
+    @Test
+    void shouldSayOnceThatAUrlIsNoAddressOfANode() {
+        final String urls = IngressEndpoints.parse("http://127.0.0.1:9000,http://127.0.0.1:9001");
+        assertEquals(
+                "no node can be reached: give a node's address as HOST:PORT, and not a URL",
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> IngressEndpoints.localAddressTowards(urls))
+                        .getMessage());
+    }
 }

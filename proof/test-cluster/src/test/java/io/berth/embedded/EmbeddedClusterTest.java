@@ -108,6 +108,13 @@ class EmbeddedClusterTest {
                 .close();
     }
 
+    @Test
+    void shouldNameAFunctionThatDoesNotExist() {
+        assertEquals(
+                "NOT_RUN(UNKNOWN_FUNCTION): function default/absent does not exist",
+                call("absent").join().message());
+    }
+
     private static CompletableFuture<InvocationResult> call(final String function) {
         return shared.client().invoke(function, "Ada".getBytes(UTF_8));
     }
