@@ -13,4 +13,16 @@ import java.util.Map;
  * @param payloads are sent in turn.
  */
 public record OwnFunction(
-        String tenant, String name, URI url, Map<String, String> headers, List<byte[]> payloads) {}
+        String tenant, String name, URI url, Map<String, String> headers, List<byte[]> payloads) {
+    /** Describes what is called, without a URL's query, which may hold a token. */
+    String destination() {
+        if (url == null) {
+            return "function " + name + ", over Aeron";
+        }
+        final String origin = url.getScheme() + "://" + url.getRawAuthority();
+        if (name != null) {
+            return "function " + name + ", through the Lambda API at " + origin;
+        }
+        return origin + url.getRawPath() + " itself, because no --function was given";
+    }
+}

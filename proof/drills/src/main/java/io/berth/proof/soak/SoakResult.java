@@ -169,6 +169,13 @@ public record SoakResult(
                 unanswered(),
                 tally.lostEnds(),
                 elections);
+        if (settings.own() != null) {
+            out.println("the calls went to " + settings.own().destination());
+            if (tally.functionErrors() > 0) {
+                out.println(
+                        "the function has failed: 'berth logs' shows why, and --payload sets its input");
+            }
+        }
         tally.printLatencies(out, 1);
         if (settings.isOverHttp()) {
             out.println(

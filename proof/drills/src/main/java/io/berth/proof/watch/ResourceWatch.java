@@ -6,10 +6,12 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -75,9 +77,11 @@ public final class ResourceWatch {
     /** Returns the total resident bytes of all processes in their latest samples. */
     public synchronized long rss() {
         long sum = sandboxes == null ? 0 : sandboxes.rss();
+        // A worker and a front end may share a process.
+        final Set<Long> counted = new HashSet<>();
         for (final ProcessWatch process : processes) {
             final ResourceSeries last = last(process);
-            sum += isSeen(last) ? last.rss(last.size() - 1) : 0;
+            sum += isSeen(last) && counted.add(last.pid()) ? last.rss(last.size() - 1) : 0;
         }
         return sum;
     }

@@ -267,4 +267,15 @@ class ResourceWatchTest {
         assertHas(watch.toMap().get("processes").toString(), "fileHandles");
         assertTrue(watch.toMap().get("growing") instanceof List<?>);
     }
+
+    @Test
+    void shouldCountTheMemoryOfRolesThatShareAProcessOnce() {
+        final ResourceWatch shared =
+                new ResourceWatch(
+                        List.of(WatchedProcess.self("worker"), WatchedProcess.self("front-end")),
+                        Duration.ZERO,
+                        null);
+        shared.look(0);
+        assertEquals(shared.memoryMb().get("worker").get(0)[1], shared.rss() / (double) (1 << 20));
+    }
 }
