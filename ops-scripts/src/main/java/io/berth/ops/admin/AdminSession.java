@@ -311,9 +311,12 @@ public class AdminSession implements Admin, AutoCloseable {
         final String what = "forget worker " + worker;
         final AdminReply reply = asking(what, () -> client.forgetWorker(worker));
         if (reply.reason() == RejectReason.WORKER_ID_IN_USE) {
+            final boolean hasMoved =
+                    listWorkers().stream().filter(one -> one.name().equals(worker)).count() > 1;
             throw new UserError(
-                    ("worker %s is still sending heartbeats: stop its process,"
-                                    + " or take it out of use with 'berth workers drain'")
+                    (hasMoved
+                                    ? "worker %s runs again at another address; its dead process leaves the list when the timeouts of its calls have passed"
+                                    : "worker %s is still sending heartbeats: stop its process, or take it out of use with 'berth workers drain'")
                             .formatted(worker));
         }
         check(what, reply);

@@ -23,7 +23,9 @@ record Quorum(List<NodeView> views, IntFunction<String> whyDown) {
                 .filter(NodeView::isLeader)
                 .max(Comparator.comparingLong(NodeView::term))
                 .orElseThrow(
-                        () -> new Failure("the cluster has no leader; see 'berth cluster status'"));
+                        () ->
+                                new Failure(
+                                        "the cluster has no leader: see 'berth cluster status', and start the nodes that are down; in a local cluster, 'berth cluster start' does that"));
     }
 
     /** Returns a node, or throws if the cluster has none with this ID. */

@@ -75,7 +75,8 @@ public final class RollingRestart {
     /** Restarts one node, and compares the digests of the given nodes. */
     Map<String, Object> restart(final int node, final List<Integer> compared) {
         final String name = "node-" + node;
-        final String role = cluster.view(node).role();
+        final NodeView before = cluster.view(node);
+        final String role = before.role();
         progress.accept("restarting " + name + " (" + role + ")");
         final long stopNs = System.nanoTime();
         cluster.restart(node, limits.stop(), progress);
@@ -92,8 +93,11 @@ public final class RollingRestart {
         final long catchUpMs = millisSince(startNs);
         compareDigests(name, compared);
         progress.accept(
-                "%s stopped after %s ms, has caught up after %s ms, and has the same state as the other nodes"
-                        .formatted(name, stopMs, catchUpMs));
+                "%s %s, has caught up after %s ms, and has the same state as the other nodes"
+                        .formatted(
+                                name,
+                                before.running() ? "stopped after " + stopMs + " ms" : "was down",
+                                catchUpMs));
         final Map<String, Object> map = new LinkedHashMap<>();
         map.put("node", node);
         map.put("role", role);

@@ -74,7 +74,7 @@ public final class FunctionsCommand {
             name = "create",
             description = {
                 "Creates a function, or replaces the settings of an existing one: omitted options return to their defaults. To change only some settings, use 'berth functions set'.",
-                "With --code or --image, the cluster stores the code and runs it in a separate process. With --handler JAR#CLASS, the class runs inside the worker, and every worker must be able to read the jar.",
+                "With --code or --image, the cluster stores the code and runs it in a separate process. With --handler JAR#CLASS, it stores the jar, and the class runs inside the worker.",
                 "Without any of these, an existing function keeps its code, and a new function is synthetic: it has no code, and occupies a sandbox for as many microseconds as its payload says.",
                 "A change of code, kind, memory, timeout, start-up time or labels creates a new revision, whose sandboxes replace the old ones."
             },

@@ -79,7 +79,7 @@ class StepDownTest {
         cluster.berth().expect(2, "cluster restart 7").has("no node 7");
         assertEquals(leader.term(), cluster.leader().term());
 
-        assertHas(cluster.berth().ok("cluster restart", missing), "has the same state");
+        assertHas(cluster.berth().ok("cluster restart", missing), "was down", "has the same state");
         assertHas(
                 cluster.berthByAddress().ok("cluster restart", leader.node()),
                 "has stepped down",
