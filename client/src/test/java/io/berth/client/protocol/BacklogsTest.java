@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BacklogsTest {
     private static final int MAX_PAYLOAD = 20;
@@ -177,21 +178,27 @@ class BacklogsTest {
         assertEquals(List.of("run 1/3 token=100 to=10.0.0.1:9000 payload=call 2"), world.said());
     }
 
-    /** Lets this many callers of a function that takes 600 ms time out. */
     private void overload(final int lateCalls) {
+        overload(lateCalls, 800);
+    }
+
+    /** Lets this many callers of a function that takes 600 ms leave, in three groups. */
+    private void overload(final int lateCalls, final int groupIntervalMs) {
         world = worldWithQueue(1_000);
         book();
         world.pass(600);
         world.result(1, 1, 100, RunEnd.COMPLETED, "");
         world.invoke("runs as slowly");
         advise(1, 1_000);
-        for (int i = 0; i < lateCalls; i++) {
-            world.invoke("abandoned");
-        }
         world.invoke("patient");
-        world.pass(1_200);
+        for (int group = 0; group < 3; group++) {
+            for (int i = group; i < lateCalls; i += 3) {
+                world.invoke("abandoned");
+            }
+            world.pass(group < 2 ? groupIntervalMs : 1_200);
+            advise(1, 1_000);
+        }
         world.out.ends.clear();
-        advise(1, 1_000);
     }
 
     @ParameterizedTest
@@ -205,6 +212,16 @@ class BacklogsTest {
 
         world.pass(300);
         assertTrue(rejected() >= least && rejected() <= most, rejected() + " calls");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500, 1_500})
+    void shouldRejectNoCallAfterCallersHaveLeftTogether(final int groupIntervalMs) {
+        overload(64, groupIntervalMs);
+        invoke(160, false);
+        world.pass(900);
+
+        assertEquals(0, rejected());
     }
 
     @Test

@@ -87,6 +87,7 @@ final class DemandScenarios {
                             Map.entry(
                                     "an overload whose callers time out",
                                     DemandScenarios::overload),
+                            Map.entry("callers that give up together", DemandScenarios::departure),
                             Map.entry(
                                     "an overload of calls that may wait",
                                     DemandScenarios::patientOverload),
@@ -294,6 +295,20 @@ final class DemandScenarios {
     private void overload() {
         offerTwiceTheCapacity(false, SECOND);
         expect(openCalls() < 25, "hopeless calls stay in the backlog: " + openCalls());
+    }
+
+    private void departure() {
+        begin(1_000);
+        scene.computes(FUNCTION, 20 * MS);
+        scene.deadlineNs = 600 * MS;
+        for (int i = 0; i < 100; i++) {
+            scene.call(0, FUNCTION);
+        }
+        scene.pass(SECOND);
+        scene.calls.clear();
+        scene.deadlineNs = 30 * SECOND;
+        scene.keepBusy(0, FUNCTION, 30, 2 * SECOND);
+        scene.expectAllRan();
     }
 
     private void patientOverload() {

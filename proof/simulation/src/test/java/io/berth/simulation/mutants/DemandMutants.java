@@ -155,6 +155,14 @@ final class DemandMutants {
                             "hopeless calls stay",
                             judged("an overload whose callers time out")),
                     ofClient(
+                            "takes callers that give up together for an overload",
+                            "63",
+                            "Overload",
+                            "lastLateNs - firstLateNs >= PERSISTENT_NS",
+                            "true",
+                            "has not run",
+                            judged("callers that give up together")),
+                    ofClient(
                             "sheds calls that may wait",
                             "63",
                             "Overload",
