@@ -189,7 +189,7 @@ final class StandardCases {
                         Scripts.WAIT_MS,
                         0);
         // wrk abandons its last calls. While sandboxes still start, the front end would take these
-        // for timeouts, and reject calls of the next turn to relieve the overload.
+        // for timeouts, and serve the next turn's newest calls first.
         final Load callers =
                 () ->
                         Callers.start(List.of(waiting), WAITING_CALLERS, rounds.turnSeconds())

@@ -21,7 +21,7 @@ final class CoreSpeed {
     /** The speed counts as unknown until this many measurements have been taken. */
     static final int MIN_MEASUREMENTS = 16;
 
-    /** The number of measurements taken in consecutive rounds after startup, even when idle. */
+    /** The number of measurements taken in consecutive rounds after startup. */
     static final int FIRST_MEASUREMENTS = 40;
 
     static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
@@ -54,9 +54,12 @@ final class CoreSpeed {
                 : (int) Math.max(1, Math.min(MAX, 1_000 * REFERENCE_NS / secondBestNs));
     }
 
-    /** Takes another measurement if one is due. */
-    void update(final long nowNs, final boolean isActive) {
-        if (measurements < FIRST_MEASUREMENTS || isActive && nowNs - measuredNs >= INTERVAL_NS) {
+    /**
+     * Takes another measurement if one is due. An idle worker needs them too, because the balancer
+     * avoids a worker that seemed slow at its start.
+     */
+    void update(final long nowNs) {
+        if (measurements < FIRST_MEASUREMENTS || nowNs - measuredNs >= INTERVAL_NS) {
             measurements++;
             measuredNs = nowNs;
             for (int i = 0; i < TRIES; i++) {

@@ -257,7 +257,7 @@ public final class LoadMeter implements AutoCloseable {
             waker.run();
         }
         if (settings.speed() == 0) {
-            speed.update(nowNs, !isIdle);
+            speed.update(nowNs);
         }
     }
 }

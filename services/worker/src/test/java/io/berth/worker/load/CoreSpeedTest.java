@@ -15,26 +15,26 @@ class CoreSpeedTest {
             new CoreSpeed(() -> outliers.isEmpty() ? workNs : outliers.remove());
 
     @Test
-    void shouldMeasureAnIdleWorkerOnlyAfterItsStart() {
-        pass(CoreSpeed.MIN_MEASUREMENTS - 1, false);
+    void shouldCorrectASlowStartWithinOneInterval() {
+        pass(CoreSpeed.MIN_MEASUREMENTS - 1);
         assertEquals(0, speed.value());
-        pass(CoreSpeed.FIRST_MEASUREMENTS, false);
+        pass(CoreSpeed.FIRST_MEASUREMENTS);
         workNs /= 2;
-        pass(100, false);
         assertEquals(1_000, speed.value());
-        speed.update(nowNs, true);
+
+        pass(1);
         assertEquals(2_000, speed.value());
         workNs /= 2;
-        speed.update(nowNs + CoreSpeed.INTERVAL_NS - 1, true);
+        speed.update(nowNs + CoreSpeed.INTERVAL_NS - 1);
         assertEquals(2_000, speed.value());
     }
 
     @Test
     void shouldIgnoreSlowPhasesAndASingleFastResult() {
-        pass(1, true);
+        pass(1);
         workNs *= 2;
         outliers.add(1L);
-        pass(1_000, true);
+        pass(1_000);
         assertEquals(1_000, speed.value());
     }
 
@@ -42,7 +42,7 @@ class CoreSpeedTest {
     void shouldStayWithinItsRange() {
         for (final long[] pair : new long[][] {{0, 0}, {1L << 60, 1}, {1, CoreSpeed.MAX}}) {
             workNs = pair[0];
-            pass(CoreSpeed.MIN_MEASUREMENTS, true);
+            pass(CoreSpeed.MIN_MEASUREMENTS);
             assertEquals(pair[1], speed.value());
         }
     }
@@ -52,10 +52,10 @@ class CoreSpeedTest {
         assertTrue(new CoreSpeed.Compression().getAsLong() > CoreSpeed.REFERENCE_NS / 65);
     }
 
-    private void pass(final int intervals, final boolean isActive) {
+    private void pass(final int intervals) {
         for (int i = 0; i < intervals; i++) {
             nowNs += CoreSpeed.INTERVAL_NS;
-            speed.update(nowNs, isActive);
+            speed.update(nowNs);
         }
     }
 }
