@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How load is counted, and how it guides the choice of a sandbox or worker (rules 55, 56, 58, 59).
  */
 class LoadChoiceTest {
-    private final LoadedCluster fleet = new LoadedCluster();
+    private LoadedCluster fleet = new LoadedCluster();
 
     @Test
     void shouldSpreadTwoComputingCallsOverTwoSingleCoreWorkers() {
@@ -265,13 +265,16 @@ class LoadChoiceTest {
 
     // ---- start slots and faulty workers
 
-    @Test
-    void shouldLetCallsWaitForAStartSlotInsteadOfRejectingThem() {
-        fleet.worker("a", 1);
+    @ParameterizedTest
+    @CsvSource({"5, 1, 2", "5, 2, 2", "5, 8, 8", "4, 1, 3", "4, 2, 5"})
+    void shouldLetCallsWaitForAStartSlotInsteadOfRejectingThem(
+            final int level, final int cores, final int starts) {
+        fleet = new LoadedCluster(level);
+        fleet.worker("a", cores);
         for (int i = 0; i < 60; i++) {
             fleet.invoke(fleet.function("f" + i), 0);
         }
-        assertEquals(3, fleet.starts().size(), "these keep one core busy");
+        assertEquals(starts, fleet.starts().size(), "these keep the cores busy");
         assertEquals(RejectReason.NO_START_SLOT, fleet.cause());
 
         fleet.finishStarts();
@@ -282,8 +285,8 @@ class LoadChoiceTest {
 
     @Test
     void shouldStillRejectACallForWhichNoWorkerHasMemory() {
-        fleet.worker("a", 1, 3 * 128);
-        for (int i = 0; i < 4; i++) {
+        fleet.worker("a", 1, 2 * 128);
+        for (int i = 0; i < 3; i++) {
             fleet.invoke(fleet.function("f" + i), 0);
         }
 

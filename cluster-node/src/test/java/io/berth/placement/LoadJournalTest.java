@@ -43,6 +43,9 @@ class LoadJournalTest {
 
     @Test
     void shouldBlameCpuOnlyForTheCallsThatGotNoStart() {
+        // At this level, the worker has a start slot for each sandbox that its CPUs can use.
+        fleet = new LoadedCluster(4);
+        journal = fleet.cell.machine.keepJournal();
         fleet.worker("a", 2);
         invoke(fleet.computing("f"), 100, 0);
         fleet.cell.pass(30);
@@ -64,22 +67,22 @@ class LoadJournalTest {
     @Test
     void shouldTellBothWaitsOfACallThatLackedAStartSlotAndThenCpu() {
         fleet.worker("a", 1);
-        invoke(fleet.function("other"), 3, 0);
+        invoke(fleet.function("other"), 2, 0);
         final long function = fleet.function("f");
         invoke(function, 10, 0);
         fleet.cell.pass(40);
-        assertWaited(12, RejectReason.NO_START_SLOT, 0, 40);
+        assertWaited(11, RejectReason.NO_START_SLOT, 0, 40);
         assertEquals(10, journal.overview().load().queuedForStartSlot());
 
         fleet.measure(function, 10, 10);
         fleet.finishStarts();
         fleet.cell.pass(70);
-        for (int i = 3; i < 13; i++) {
+        for (int i = 2; i < 12; i++) {
             fleet.complete(fleet.placed().get(i));
         }
 
-        assertWaited(3, RejectReason.NO_START_SLOT, 0, 40);
-        assertWaited(12, RejectReason.NO_CPU, 70, 40);
+        assertWaited(2, RejectReason.NO_START_SLOT, 0, 40);
+        assertWaited(11, RejectReason.NO_CPU, 70, 40);
     }
 
     @Test

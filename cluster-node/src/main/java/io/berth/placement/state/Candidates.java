@@ -9,17 +9,23 @@ import java.util.Arrays;
  */
 public final class Candidates {
     private static final int FIRST_LENGTH = 16;
-    private static final long STARTS_PER_CORE = 2;
+
+    /**
+     * The CPU that starts may need on any worker, so that one slow start does not block all others.
+     */
+    private static final long LEAST_FOR_STARTS = CpuLoad.ONE * 3 / 2;
 
     private final WorkerTable workers;
     private final FleetCpu cpu;
+    private final FeatureLevel level;
     private final CapacityIndex capacity = new CapacityIndex();
     private final CapacityIndex behindStarts = new CapacityIndex();
     private int[] members = new int[FIRST_LENGTH];
     private int size;
     private int maxStartsPerWorker;
 
-    Candidates(final WorkerTable workers, final FleetCpu cpu) {
+    Candidates(final WorkerTable workers, final FleetCpu cpu, final FeatureLevel level) {
+        this.level = level;
         this.workers = workers;
         this.cpu = cpu;
     }
@@ -95,15 +101,27 @@ public final class Candidates {
     }
 
     /**
-     * Returns whether the worker accepts another start. CPU-bound starts slow each other down, so a
-     * worker that reports its load gets just enough to keep its CPUs busy.
+     * Returns whether the worker accepts another start. CPU-bound starts slow down each other and
+     * warm calls, so a worker that reports its load gets just enough to keep its CPUs busy.
      */
     public boolean hasStartSlot(final int worker) {
         final int available = workers.get(worker, WorkerTable.AVAILABLE_CPU);
         return workers.get(worker, WorkerTable.STARTING) < maxStartsPerWorker
                 && (available == 0
-                        || workers.get(worker, WorkerTable.START_DEMAND)
-                                < STARTS_PER_CORE * available + CpuLoad.ONE);
+                        || workers.get(worker, WorkerTable.START_DEMAND) < cpuForStarts(available));
+    }
+
+    private long cpuForStarts(final long available) {
+        return level.isAtLeast(FeatureLevel.FEWER_STARTS)
+                ? Math.max(available, LEAST_FOR_STARTS)
+                : 2 * available + CpuLoad.ONE;
+    }
+
+    /** Updates the capacity indexes, because start slots depend on the feature level. */
+    void levelChanged() {
+        for (int at = 0; at < size; at++) {
+            changed(members[at]);
+        }
     }
 
     private int openMb(final int worker) {

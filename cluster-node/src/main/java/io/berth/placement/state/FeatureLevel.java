@@ -18,6 +18,9 @@ public final class FeatureLevel {
     /** The level from which the balancer prefers the worker in a client's process. */
     public static final int OWN_WORKERS = 5;
 
+    /** The level from which a worker gets one start at a time for each core, instead of two. */
+    public static final int FEWER_STARTS = 5;
+
     /** The highest level that this release supports; new clusters start with it. */
     public static final int NEWEST = 5;
 

@@ -163,7 +163,8 @@ public final class PlacementState {
                             WorkerTable.DRAIN_DEADLINE_PLACE));
     public final SlotBlocks slotBlocks = new SlotBlocks();
     public final FleetCpu cpu = new FleetCpu(workers, tenants);
-    public final Candidates candidates = new Candidates(workers, cpu);
+    public final FeatureLevel level = new FeatureLevel();
+    public final Candidates candidates = new Candidates(workers, cpu, level);
     public final FleetCounts fleet = new FleetCounts();
 
     /** Maps a session ID to {@code index << 1 | peer kind}. */
@@ -187,8 +188,6 @@ public final class PlacementState {
     private long lastLabels;
     private int lastMemoryMb;
     private long lastSought;
-
-    public final FeatureLevel level = new FeatureLevel();
 
     public ClusterSettings settings;
     public PolicySettings policy;
@@ -234,6 +233,7 @@ public final class PlacementState {
     public void raiseLevel(final int featureLevel) {
         level.raise(featureLevel);
         savedTables.forEach(table -> table.digestUpTo(level.inForce()));
+        candidates.levelChanged();
     }
 
     /** Installs the settings and applies their table size limits. */

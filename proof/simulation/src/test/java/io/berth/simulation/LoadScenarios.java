@@ -143,8 +143,9 @@ final class LoadScenarios {
         saturate(8);
         scene.worker(0).meter().mode = SimulatedMeter.Mode.STOPPED;
         scene.waits(FUNCTION, 4 * SECOND);
+        // Each stall allows the two starts that one core takes at a time.
         scene.expectWithin(
-                2 * SECOND,
+                3 * SECOND,
                 () -> scene.worker(0).runs().size() == 8,
                 "calls still wait for a function that blocks");
         expect(scene.count(LoadEvent.STALLS) > 0, "no stall");
@@ -345,7 +346,7 @@ final class LoadScenarios {
         }
         scene.pass(SECOND);
         scene.scenario.runsTake(0);
-        expect(scene.sandboxes() == 3, scene.sandboxes() + " starts at once on one core");
+        expect(scene.sandboxes() == 2, scene.sandboxes() + " starts at once on one core");
         scene.expectAllRan();
     }
 

@@ -90,8 +90,10 @@ public final class LoadRules {
         return queued >= maxQueued / 2;
     }
 
-    static boolean leavesStartSlot(final long startDemand, final long available) {
-        return startDemand < 2 * available + CORE;
+    static boolean leavesStartSlot(final long startDemand, final long available, final int level) {
+        return level < 5
+                ? startDemand < 2 * available + CORE
+                : startDemand < available || 2 * startDemand < 3 * CORE;
     }
 
     static boolean isBrief(final NaiveRecords.Function function) {

@@ -294,7 +294,7 @@ abstract class NaiveState {
     private boolean hasStartSlot(final Worker worker, final Function function) {
         return isBelowMostStarts(worker, function)
                 && (worker.available == 0
-                        || LoadRules.leavesStartSlot(worker.startDemand, worker.available));
+                        || LoadRules.leavesStartSlot(worker.startDemand, worker.available, level));
     }
 
     boolean isBelowMostStarts(final Worker worker, final Function function) {

@@ -214,6 +214,14 @@ final class LoadMutants {
                             "starts while other starts",
                             judged("a client of release 0.2 on one core")),
                     ofHeart(
+                            "starts as many sandboxes at once as release 0.4",
+                            "59",
+                            "state/Candidates",
+                            "level.isAtLeast(FeatureLevel.FEWER_STARTS)",
+                            "false",
+                            "starts while other starts",
+                            judged("cold functions together")),
+                    ofHeart(
                             "rejects a call that lacks only a start slot",
                             "59",
                             "RequestHandler",
