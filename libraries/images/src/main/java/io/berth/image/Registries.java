@@ -36,7 +36,7 @@ public final class Registries {
             }
             final RegistrySession.Access access =
                     new RegistrySession.Access(
-                            settings.origins()::contains,
+                            settings::allows,
                             Stream.ofNullable(settings.logins()).toList(),
                             System.getenv(),
                             "the operator's login in " + RegistrySettings.LOGINS);

@@ -24,7 +24,7 @@ final class RegistryBody extends BulkInput implements HttpResponse.BodySubscribe
     /**
      * This much must arrive within the patience. Only the time in which the reader waits counts.
      */
-    private static final int STEP_BYTES = 64 << 10;
+    static final int STEP_BYTES = 64 << 10;
 
     private final String origin;
     private final long patienceNs;

@@ -1,5 +1,7 @@
 package io.berth.image;
 
+import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
+
 import io.berth.errors.Errors;
 import io.berth.tls.ExtraAuthorities;
 import io.berth.tls.SecureUrls;
@@ -12,18 +14,29 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.security.cert.X509Certificate;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/** Sends single requests with time limits, and follows no redirect. Blocking and thread-safe. */
+/**
+ * Sends requests with time limits and retries, and follows no redirect. Blocking and thread-safe.
+ */
 final class RegistryHttp {
     /** The time for a response's headers, and for each 64 KiB of its body. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
+    private static final int ATTEMPTS = 5;
+
+    /** The first pause before a retry is this fraction of the patience, and each one doubles. */
+    private static final int PAUSES_PER_PATIENCE = 120;
 
     private final List<X509Certificate> authorities;
     private final String placeOfAuthorities;
@@ -65,6 +78,41 @@ final class RegistryHttp {
     /** The caller closes the body. Failures name only the origin, since a URL may be signed. */
     HttpResponse<InputStream> send(final HttpRequest.Builder builder) throws IOException {
         final HttpRequest request = builder.setHeader("User-Agent", "berth").build();
+        for (int attempt = 1; ; attempt++) {
+            final HttpResponse<InputStream> response = sendOnce(request);
+            if (attempt == ATTEMPTS || !TRANSIENT.contains(response.statusCode())) {
+                return response;
+            }
+            final long pauseMs =
+                    Math.max(
+                            requestedPauseMs(response),
+                            (patience.toMillis() << (attempt - 1)) / PAUSES_PER_PATIENCE);
+            if (pauseMs > patience.toMillis()) {
+                return response;
+            }
+            response.body().close();
+            try {
+                Thread.sleep(pauseMs);
+            } catch (final InterruptedException stop) {
+                throw interrupted();
+            }
+        }
+    }
+
+    /** Reads {@code Retry-After}, which has seconds or a date. */
+    private static long requestedPauseMs(final HttpResponse<?> response) {
+        final String value = response.headers().firstValue("Retry-After").orElse("0").strip();
+        try {
+            return value.matches("\\d{1,12}")
+                    ? TimeUnit.SECONDS.toMillis(Long.parseLong(value))
+                    : RFC_1123_DATE_TIME.parse(value, Instant::from).toEpochMilli()
+                            - System.currentTimeMillis();
+        } catch (final DateTimeException malformed) {
+            return 0;
+        }
+    }
+
+    private HttpResponse<InputStream> sendOnce(final HttpRequest request) throws IOException {
         final String origin = SecureUrls.originOf(request.uri());
         try {
             return awaitHeaders(request, origin);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.berth.config.TextFile;
 import io.berth.errors.Errors;
 import io.berth.programs.Subprocess;
+import io.berth.text.PlainText;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +35,8 @@ record RegistryLogin(String user, String secret) {
     static Optional<RegistryLogin> find(
             final List<Path> files,
             final ImageReference image,
-            final Map<String, String> environment)
+            final Map<String, String> environment,
+            final Consumer<String> onHelperFailure)
             throws IOException {
         for (final Path file : files) {
             final JsonNode json = parse(file);
@@ -41,7 +44,9 @@ record RegistryLogin(String user, String secret) {
                     entryFor(json.path("credHelpers"), image)
                             .asText(json.path("credsStore").asText(""));
             Optional<RegistryLogin> login =
-                    helper.isEmpty() ? Optional.empty() : ask(helper, image, environment);
+                    helper.isEmpty()
+                            ? Optional.empty()
+                            : ask(helper, image, environment, onHelperFailure);
             if (login.isEmpty()) {
                 login = written(entryFor(json.path("auths"), image), file);
             }
@@ -113,9 +118,12 @@ record RegistryLogin(String user, String secret) {
         return secret.isEmpty() ? Optional.empty() : Optional.of(new RegistryLogin(user, secret));
     }
 
-    /** A helper fails if it has no login, in which case the image may still be public. */
+    /** A failure of the helper does not end the pull, because the image may be public. */
     private static Optional<RegistryLogin> ask(
-            final String helper, final ImageReference image, final Map<String, String> environment)
+            final String helper,
+            final ImageReference image,
+            final Map<String, String> environment,
+            final Consumer<String> onFailure)
             throws IOException {
         final String name = "docker-credential-" + helper;
         final File program =
@@ -146,6 +154,16 @@ record RegistryLogin(String user, String secret) {
         }
         if (result.timedOut()) {
             throw new IOException(name + " did not respond in time: unlock its store");
+        }
+        if (!result.succeeded()) {
+            final String said = PlainText.printable(result.output().strip());
+            if (!said.contains("credentials not found")) {
+                onFailure.accept(
+                        "%s has failed with exit code %d%s%.200s"
+                                .formatted(
+                                        name, result.exitCode(), said.isEmpty() ? "" : ": ", said));
+            }
+            return Optional.empty();
         }
         final JsonNode answer = ImageDocuments.parse(result.output().getBytes(UTF_8));
         return of(answer.path("Username").asText(""), answer.path("Secret").asText(""));

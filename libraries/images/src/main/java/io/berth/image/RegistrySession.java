@@ -32,6 +32,7 @@ final class RegistrySession {
     private final Access access;
     private final URI base;
     private String authorization = "";
+    private String helperFailure = "";
 
     /**
      * What the operator or the user grants a pull.
@@ -136,7 +137,11 @@ final class RegistrySession {
 
     private String answer(final LoginChallenge challenge) throws IOException {
         final Optional<RegistryLogin> login =
-                RegistryLogin.find(access.logins, image, access.environment);
+                RegistryLogin.find(
+                        access.logins,
+                        image,
+                        access.environment,
+                        text -> helperFailure = "; " + text);
         final String basic = login.map(RegistryLogin::basic).orElse("");
         if (challenge.scheme().equals("basic")) {
             return basic;
@@ -208,7 +213,8 @@ final class RegistrySession {
                                         " denies access "
                                                 + detail
                                                 + ": check the image's name and "
-                                                + access.loginHint;
+                                                + access.loginHint
+                                                + helperFailure;
                                 case 404 ->
                                         " does not have it "
                                                 + detail

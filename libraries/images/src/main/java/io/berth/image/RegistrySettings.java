@@ -32,6 +32,12 @@ public record RegistrySettings(
             new RegistrySettings(List.of(), List.of(), List.of(), null);
 
     private static final int MAX_ENTRIES = 4_096;
+    private static final String ANY_SUBDOMAIN = "https://*";
+
+    /** The suffix has at least two labels, and is no part of an IP address. */
+    private static final Pattern WILDCARD =
+            Pattern.compile("(?i)(?:https://)?\\*\\.([\\w.-]+\\.[a-z][\\w-]*(?::\\d+)?)/?");
+
     private static final Pattern RULE =
             Pattern.compile(
                     "(?:([\\w.-]+)=)?((?i)https?://)?([^/]+)((?:/"
@@ -100,14 +106,28 @@ public record RegistrySettings(
     }
 
     private static String origin(final String name, final String entry) {
-        final URI url = SecureUrls.parse(entry.contains("://") ? entry : "https://" + entry);
+        final Matcher wildcard = WILDCARD.matcher(entry);
+        final String written = wildcard.matches() ? wildcard.group(1) : entry;
+        final URI url = SecureUrls.parse(written.contains("://") ? written : "https://" + written);
         if (url == null) {
             throw ProcessProperties.bad(
                     name,
                     entry,
-                    "URLs such as https://layers.example.com, separated by commas, without wildcards, and with http only on loopback");
+                    "URLs such as https://layers.example.com or https://*.example.com, separated by commas, and with http only on loopback");
         }
-        return SecureUrls.originOf(url);
+        return SecureUrls.originOf(url).replace("://", wildcard.matches() ? "://*." : "://");
+    }
+
+    /** Returns whether a registry may send the front end to this origin. */
+    boolean allows(final String origin) {
+        return origins.stream()
+                .anyMatch(
+                        one ->
+                                one.startsWith(ANY_SUBDOMAIN)
+                                        ? origin.startsWith("https://")
+                                                && origin.endsWith(
+                                                        one.substring(ANY_SUBDOMAIN.length()))
+                                        : one.equals(origin));
     }
 
     private static Stream<String> entries(final String name, final String text) {

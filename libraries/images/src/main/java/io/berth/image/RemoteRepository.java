@@ -19,8 +19,8 @@ final class RemoteRepository implements BlobSource {
                             "application/vnd.docker.distribution.manifest.list.v2+json",
                             "application/vnd.docker.distribution.manifest.v2+json"));
 
-    /** How often the transfer of one blob may break or stall. */
-    private static final int MAX_RESUMPTIONS = 2;
+    /** How often in a row the transfer of one blob may break or stall without progress. */
+    private static final int MAX_RESUMPTIONS = 3;
 
     private final RegistrySession session;
 
@@ -59,6 +59,7 @@ final class RemoteRepository implements BlobSource {
         private final String path;
         private InputStream in;
         private long position;
+        private long advancedAt;
         private int resumptions;
 
         ResumingInput(final String path) throws IOException {
@@ -74,6 +75,10 @@ final class RemoteRepository implements BlobSource {
                 position += Math.max(0, count);
                 return count;
             } catch (final IOException failure) {
+                if (position - advancedAt >= RegistryBody.STEP_BYTES) {
+                    advancedAt = position;
+                    resumptions = 0;
+                }
                 if (failure instanceof InterruptedIOException || ++resumptions > MAX_RESUMPTIONS) {
                     throw failure;
                 }

@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -207,6 +208,7 @@ class RegistriesTest {
         "503, 'status 503, a?b'"
     })
     void shouldExplainAResponse(final int status, final String part) {
+        patience = Duration.ofSeconds(5);
         registry.fault =
                 it ->
                         respond(
@@ -338,6 +340,72 @@ class RegistriesTest {
         assertEquals(2, registry.readsOf(top));
         registry.fault = it -> isTop(it) && breakOff(it);
         assertRefused("try again", () -> store(resolve()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {408, 429, 500, 502, 503, 504})
+    void shouldRetryATransientStatus(final int status) throws IOException {
+        registry.fault =
+                it -> isTop(it) && registry.readsOf(top) == 1 && respond(it, status, new byte[0]);
+
+        image.assertStored(resolve());
+        assertEquals(2, registry.readsOf(top));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "503|0|5",
+                "429|soon|5",
+                "429|3600|1",
+                "429|Fri, 1 Jan 2100 00:00:00 GMT|1",
+                "404|0|1"
+            })
+    void shouldLimitItsRetries(final int status, final String retryAfter, final int requests) {
+        patience = Duration.ofSeconds(5);
+        registry.fault =
+                it -> {
+                    it.getResponseHeaders().add("Retry-After", retryAfter);
+                    return respond(it, status, new byte[0]);
+                };
+
+        assertRefused("status " + status, this::resolve);
+        assertEquals(requests, registry.paths.size());
+    }
+
+    @Test
+    void shouldResumeAsOftenAsTheTransferAdvances() throws IOException {
+        final byte[] blob = new byte[20 * RegistryBody.STEP_BYTES];
+        new Random(1).nextBytes(blob);
+        registry.fault =
+                it -> {
+                    final String range = it.getRequestHeaders().getFirst("Range");
+                    final int start =
+                            range == null ? 0 : Integer.parseInt(range.replaceAll("\\D", ""));
+                    it.sendResponseHeaders(206, blob.length - start);
+                    try (it) {
+                        it.getResponseBody()
+                                .write(
+                                        blob,
+                                        start,
+                                        Math.min(blob.length - start, 3 * RegistryBody.STEP_BYTES));
+                        it.getResponseBody().flush();
+                    }
+                    return true;
+                };
+        final RegistrySession session =
+                new RegistrySession(
+                        new RegistryHttp(List.of(), "nowhere", patience),
+                        ImageReference.parse(registry.host() + "/app"),
+                        true,
+                        new RegistrySession.Access(any -> false, List.of(), Map.of(), ""));
+
+        try (InputStream in =
+                new RemoteRepository(session).open(new Blob(Sha256.of(blob), blob.length))) {
+            assertArrayEquals(blob, in.readAllBytes());
+        }
+        assertTrue(registry.paths.size() >= 7, registry.paths::toString);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.berth.config.ProcessProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names, rules and logins. Nothing here opens a connection. */
 class RegistrySettingsTest {
+    private final List<String> helperFailures = new ArrayList<>();
     @TempDir private Path dir;
 
     private static RegistrySettings read(final String key, final String value) {
@@ -92,7 +94,10 @@ class RegistrySettingsTest {
         "registries, =r.test",
         "registries, http://r.test",
         "origins, http://r.test",
-        "origins, *.r.test",
+        "origins, *.test",
+        "origins, *.0.0.1",
+        "origins, a*.r.test",
+        "origins, http://*.r.test",
         "ca, missing.pem",
         "logins, missing.json"
     })
@@ -105,12 +110,52 @@ class RegistrySettingsTest {
         assertTrue(message.contains(key) && message.contains(value), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "https://a.blob.test, true",
+        "https://a.b.blob.test, true",
+        "https://blob.test, false",
+        "https://ablob.test, false",
+        "https://a.blob.test.other.test, false",
+        "https://a.blob.test:8443, false",
+        "https://a.cdn.test:8443, true",
+        "https://r.test, true",
+        "https://a.r.test, false"
+    })
+    void shouldAllowTheSubdomainsOfAWildcard(final String origin, final boolean isAllowed) {
+        assertEquals(
+                isAllowed,
+                read(RegistrySettings.ORIGINS, "*.Blob.test, https://*.cdn.test:8443/, r.test")
+                        .allows(origin));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"the session has expired, true", "credentials not found in native keychain, false"})
+    void shouldReportWhyACredentialHelperHasFailed(final String said, final boolean isReported)
+            throws IOException {
+        Files.writeString(
+                        dir.resolve("docker-credential-mock"),
+                        "#!/bin/sh\necho " + said + "; exit 1")
+                .toFile()
+                .setExecutable(true);
+
+        assertEquals("none", login("{'credsStore': 'mock'}", "r.test/app"));
+        assertEquals(
+                isReported
+                        ? List.of("docker-credential-mock has failed with exit code 1: " + said)
+                        : List.of(),
+                helperFailures);
+    }
+
     private String login(final String json, final String image) throws IOException {
         final Path file =
                 Files.writeString(
                         dir.resolve("config.json"), "\uFEFF" + json.replace('\'', '"') + "\r\n");
         return RegistryLogin.find(
-                        List.of(file), ImageReference.parse(image), Map.of("PATH", dir.toString()))
+                        List.of(file),
+                        ImageReference.parse(image),
+                        Map.of("PATH", dir.toString()),
+                        helperFailures::add)
                 .map(login -> login.user() + " " + login.secret())
                 .orElse("none");
     }
