@@ -106,7 +106,7 @@ public sealed interface Authorizer {
             List<String> scopes,
             IdentitySource source)
             implements Authorizer {
-        private static final int MAX_VALUES = 50;
+        public static final int MAX_VALUES = 50;
         private static final Pattern AUDIENCE = Pattern.compile("\\P{Cc}{1,1024}");
 
         /** What OAuth allows, which also fits into the header WWW-Authenticate. */

@@ -35,10 +35,18 @@ public final class Issuers {
         return SecureUrls.originOf(url) + path;
     }
 
-    /** Returns whether a token or a discovery document names this normalized issuer. */
+    /**
+     * Returns whether a token or a discovery document names this normalized issuer. Its path may
+     * differ only by a trailing slash.
+     */
     public static boolean isNamedBy(final String issuer, final String claim) {
         try {
-            return issuer.equals(claim) || claim != null && issuer.equals(normalized(claim));
+            return issuer.equals(claim)
+                    || claim != null
+                            && claim.equals(claim.strip())
+                            && !claim.contains(DISCOVERY_PATH)
+                            && !claim.endsWith("//")
+                            && issuer.equals(normalized(claim));
         } catch (final IllegalArgumentException other) {
             return false;
         }

@@ -65,4 +65,16 @@ class IssuersTest {
         assertEquals(site, SiteJson.parse(SiteJson.of(site)));
         assertEquals(2, Issuers.hintsFor(site.routes()).size());
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://a.example/r, true",
+        "https://A.example:443/r/, true",
+        "https://a.example/r//, false",
+        "'https://a.example/r ', false",
+        "https://a.example/r/.well-known/openid-configuration, false"
+    })
+    void shouldAllowAClaimOnlyATrailingSlashInItsPath(final String claim, final boolean isNamed) {
+        assertEquals(isNamed, Issuers.isNamedBy("https://a.example/r", claim));
+    }
 }

@@ -89,10 +89,10 @@ class JwtTemplatesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    UserPoolArn: POOL | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1, any audience)
-                    UserPoolArn: [POOL], Identity: {ValidationExpression: w.b} | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1, audience matching w.b)
-                    UserPoolArn: POOL, AuthorizationScopes: [r] | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1, any audience, scope r)
-                    UserPoolArn: POOL, AuthorizationScopes: [r] | Authorizer: A, AuthorizationScopes: [] | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1, any audience)
+                    UserPoolArn: POOL | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, any audience)
+                    UserPoolArn: [POOL], Identity: {ValidationExpression: w.b} | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, audience matching w.b)
+                    UserPoolArn: POOL, AuthorizationScopes: [r] | `` | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, any audience, scope r)
+                    UserPoolArn: POOL, AuthorizationScopes: [r] | Authorizer: A, AuthorizationScopes: [] | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, any audience)
                     UserPoolArn: !GetAtt Pool.Arn | `` | closed (a Cognito authorizer without --parameter A.Issuer=URL)
                     UserPoolArn: POOL, Identity: {Heder: X} | `` | closed (the unknown setting Heder)
                     UserPoolArn: POOL | ApiKeyRequired: true | closed (an API key)
@@ -167,7 +167,7 @@ class JwtTemplatesTest {
                     """
                     type: oauth2, flows: {implicit: {scopes: {r: Read}}} | type: jwt, identitySource: $request.header.Authorization, jwtConfiguration: {issuer: 'https://i.test', audience: [web]} | jwt (https://i.test, audience web, scope r)
                     type: openIdConnect, openIdConnectUrl: 'https://i.test/.well-known/openid-configuration' | type: jwt, jwtConfiguration: {audience: [web]} | jwt (https://i.test, audience web, scope r)
-                    type: apiKey, name: Authorization, in: header | type: cognito_user_pools, providerARNs: [POOL] | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1, any audience, scope r)
+                    type: apiKey, name: Authorization, in: header | type: cognito_user_pools, providerARNs: [POOL] | cognito (https://cognito-idp.eu-west-1.amazonaws.com/p_1 or https://issuer-cognito-idp.eu-west-1.amazonaws.com/p_1, any audience, scope r)
                     """)
     void shouldReadASecuritySchemeOfOpenApi(
             final String scheme, final String extension, final String expected) {

@@ -88,19 +88,29 @@ final class JwtReader {
                     pattern.accept();
                     return create(
                             Authorizer.Jwt.Kind.COGNITO,
-                            issuers.stream().map(JwtReader::issuerOfPool).toList(),
+                            issuersOfPools(issuers),
                             audiences,
                             audiences.isEmpty() ? known(pattern).text("") : "",
                             source.get());
                 });
     }
 
+    /** A pool has an original and an updated issuer. The latter must not exceed a route's limit. */
+    private static List<String> issuersOfPools(final List<String> pools) {
+        return Stream.of("cognito-idp", "issuer-cognito-idp")
+                .flatMap(host -> pools.stream().map(arn -> issuerOfPool(host, arn)))
+                .distinct()
+                .limit(Math.max(pools.size(), Authorizer.Jwt.MAX_VALUES))
+                .toList();
+    }
+
     /** Returns the issuer of a user pool's ARN, and any other text unchanged. */
-    private static String issuerOfPool(final String arn) {
+    private static String issuerOfPool(final String host, final String arn) {
         final Matcher pool = USER_POOL.matcher(arn.strip());
         return pool.matches()
-                ? "https://cognito-idp.%s.amazonaws.com%s/%s"
+                ? "https://%s.%s.amazonaws.com%s/%s"
                         .formatted(
+                                host,
                                 pool.group(2),
                                 pool.group(1).equals("aws-cn") ? ".cn" : "",
                                 pool.group(3))

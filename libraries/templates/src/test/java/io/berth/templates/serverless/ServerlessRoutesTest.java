@@ -214,7 +214,7 @@ class ServerlessRoutesTest {
             httpApi | login | issuerUrl: 'https://a.test', audience: a, name: x | jwt (https://a.test, audience a)
             httpApi | {name: login, type: jwt, scopes: [r]} | type: jwt, identitySource: $request.header.Authorization, issuerUrl: 'https://a.test', audience: [a, b] | jwt (https://a.test, audience a or b, scope r)
             httpApi | login | issuerUrl: '${env:UNSET}', audience: ['${ssm:/app}'] | closed (a JWT authorizer without --parameter HttpApiAuthorizerLogin.Issuer=URL and --parameter HttpApiAuthorizerLogin.Audience=VALUE)
-            http | {arn: 'arn:aws:cognito-idp:us-east-1:1:userpool/a', scopes: [r], claims: [email]} | `` | cognito (https://cognito-idp.us-east-1.amazonaws.com/a, any audience, scope r)
+            http | {arn: 'arn:aws:cognito-idp:us-east-1:1:userpool/a', scopes: [r], claims: [email]} | `` | cognito (https://cognito-idp.us-east-1.amazonaws.com/a or https://issuer-cognito-idp.us-east-1.amazonaws.com/a, any audience, scope r)
             http | {name: users, type: COGNITO_USER_POOLS, arn: !ImportValue pool} | `` | closed (a Cognito authorizer without --parameter UsersApiGatewayAuthorizer.Issuer=URL)
             http | {name: users, type: COGNITO_USER_POOLS, arn: '${env:UNSET}'} | `` | closed (a Cognito authorizer without --parameter UsersApiGatewayAuthorizer.Issuer=URL)
             """)

@@ -84,12 +84,8 @@ final class IssuerKeys {
         return isUsable(keys) ? keys.byId.getOrDefault(id, List.of()) : List.of();
     }
 
-    /** Completes when looking for this key makes sense, which may be after a fetch. */
-    CompletableFuture<Void> lookFor(final String id) {
-        return withId(id).isEmpty() ? fetchForToken() : IDLE;
-    }
-
-    private synchronized CompletableFuture<Void> fetchForToken() {
+    /** Completes after a fetch, or at once if tokens have caused too many. */
+    synchronized CompletableFuture<Void> fetchForToken() {
         if (!running.isDone()) {
             return running;
         }
@@ -119,7 +115,7 @@ final class IssuerKeys {
     private void fetch(final CompletableFuture<Void> done) {
         try {
             final Map<String, List<JWK>> byId =
-                    client.keysOf(issuer).stream()
+                    client.keysOf(issuer, this::reportUnreadableKey).stream()
                             .filter(key -> key.getKeyID() != null)
                             .collect(Collectors.groupingBy(JWK::getKeyID));
             if (state() != State.CURRENT) {
@@ -142,10 +138,21 @@ final class IssuerKeys {
         running = IDLE;
     }
 
+    /** A reason may quote the provider. */
+    private static String quoted(final String reason) {
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("[^ -~]", "?");
+    }
+
+    private void reportUnreadableKey(final String description) {
+        if (failures.admits("unreadable key")) {
+            log.accept(
+                    "the issuer %s has a key that cannot be used: %s"
+                            .formatted(issuer, quoted(description)));
+        }
+    }
+
     private void report(final Exception failure) {
-        // The reason may quote the provider.
-        final String whole = Errors.reason(failure).replaceAll("[^ -~]", "?");
-        final String reason = whole.substring(0, Math.min(whole.length(), MAX_REASON));
+        final String reason = quoted(Errors.reason(failure));
         if (failures.admits(state() + reason)) {
             final String effect =
                     state() == State.STALE

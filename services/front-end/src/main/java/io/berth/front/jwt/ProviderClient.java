@@ -52,7 +52,8 @@ final class ProviderClient {
     }
 
     /** Returns the issuer's keys, or throws with a reason for the operator. */
-    List<JWK> keysOf(final String issuer) throws IOException {
+    List<JWK> keysOf(final String issuer, final Consumer<String> onUnreadableKey)
+            throws IOException {
         final URI location = locationOfKeys(issuer);
         final JsonNode published = get(location).path("keys");
         if (!published.isArray()) {
@@ -62,8 +63,10 @@ final class ProviderClient {
         for (final JsonNode key : published) {
             try {
                 keys.add(JWK.parse(key.toString()));
-            } catch (final ParseException | RuntimeException ignored) {
+            } catch (final ParseException | RuntimeException problem) {
                 // A key of a newer type must not make the others unusable.
+                onUnreadableKey.accept(
+                        "kid " + key.path("kid").asText() + ", " + Errors.reason(problem));
             }
         }
         return keys;

@@ -6,12 +6,14 @@ import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
+import com.nimbusds.jose.jwk.KeyOperation;
 import com.nimbusds.jose.jwk.KeyType;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.jwt.SignedJWT;
 import java.text.ParseException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,11 +42,7 @@ record SignedToken(SignedJWT jwt, JWTClaimsSet claims, Map<String, Object> paylo
     static SignedToken parse(final String text) {
         final SignedToken token;
         try {
-            token =
-                    JWTParser.parse(text) instanceof final SignedJWT jwt
-                            ? new SignedToken(
-                                    jwt, jwt.getJWTClaimsSet(), jwt.getPayload().toJSONObject())
-                            : null;
+            token = JWTParser.parse(text) instanceof final SignedJWT jwt ? of(jwt) : null;
         } catch (final ParseException | RuntimeException ex) {
             throw new TokenRefusal.Thrown(TokenRefusal.MALFORMED);
         }
@@ -55,6 +53,14 @@ record SignedToken(SignedJWT jwt, JWTClaimsSet claims, Map<String, Object> paylo
             throw new TokenRefusal.Thrown(TokenRefusal.MALFORMED);
         }
         return token;
+    }
+
+    private static SignedToken of(final SignedJWT jwt) throws ParseException {
+        final Map<String, Object> payload = jwt.getPayload().toJSONObject();
+        // Some providers write a number here, and Berth does not use the claim.
+        final Map<String, Object> checked = new HashMap<>(payload);
+        checked.remove("jti");
+        return new SignedToken(jwt, JWTClaimsSet.parse(checked), payload);
     }
 
     String keyId() {
@@ -72,7 +78,11 @@ record SignedToken(SignedJWT jwt, JWTClaimsSet claims, Map<String, Object> paylo
                         .algorithms(algorithm, null)
                         .minKeySize(type.equals(KeyType.RSA) ? MIN_RSA_BITS : 0)
                         .build();
-        final List<JWK> candidates = keys.stream().filter(suitable::matches).toList();
+        final List<JWK> candidates =
+                keys.stream()
+                        .filter(suitable::matches)
+                        .filter(SignedToken::isForSignatures)
+                        .toList();
         return candidates.stream()
                 .filter(this::isSignedBy)
                 .findFirst()
@@ -82,6 +92,14 @@ record SignedToken(SignedJWT jwt, JWTClaimsSet claims, Map<String, Object> paylo
                                         candidates.isEmpty()
                                                 ? TokenRefusal.UNKNOWN_KEY
                                                 : TokenRefusal.SIGNATURE));
+    }
+
+    private static boolean isForSignatures(final JWK key) {
+        final Set<KeyOperation> operations = key.getKeyOperations();
+        return operations == null
+                || operations.isEmpty()
+                || operations.contains(KeyOperation.VERIFY)
+                || operations.contains(KeyOperation.SIGN);
     }
 
     private boolean isSignedBy(final JWK key) {

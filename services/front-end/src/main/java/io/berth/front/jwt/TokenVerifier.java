@@ -130,15 +130,34 @@ public final class TokenVerifier {
             return CompletableFuture.completedFuture(known);
         }
         final Executor threads = pool.of(tenant);
-        return CompletableFuture.supplyAsync(() -> SignedToken.parse(text), threads)
-                .thenCompose(
-                        token -> {
-                            final String issuer = issuerOf(token, tenant, route);
-                            return allowed.get(issuer)
-                                    .lookFor(token.keyId())
-                                    .thenApplyAsync(
-                                            ready -> checkSignature(token, issuer, key), threads);
-                        });
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            final SignedToken token = SignedToken.parse(text);
+                            return checkOrFetch(
+                                    token, issuerOf(token, tenant, route), key, threads);
+                        },
+                        threads)
+                .thenCompose(result -> result);
+    }
+
+    /** A wrong signature causes a fetch too, because a provider may give a new key an old ID. */
+    private CompletableFuture<VerifiedToken> checkOrFetch(
+            final SignedToken token, final String issuer, final Key key, final Executor threads) {
+        final IssuerKeys keys = allowed.get(issuer);
+        final List<JWK> tried = keys.withId(token.keyId());
+        try {
+            return CompletableFuture.completedFuture(checkSignature(token, issuer, key));
+        } catch (final TokenRefusal.Thrown refusal) {
+            return keys.fetchForToken()
+                    .thenApplyAsync(
+                            fetched -> {
+                                if (!tried.isEmpty() && tried.equals(keys.withId(token.keyId()))) {
+                                    throw refusal;
+                                }
+                                return checkSignature(token, issuer, key);
+                            },
+                            threads);
+        }
     }
 
     private boolean isPublished(final String issuer, final JWK key) {

@@ -65,7 +65,10 @@ class ProviderClientTest {
 
     private void assertFails(final String part, final ProviderClient client) {
         final String reason =
-                assertThrows(IOException.class, () -> client.keysOf(provider.issuer)).getMessage();
+                assertThrows(
+                                IOException.class,
+                                () -> client.keysOf(provider.issuer, unreadable -> {}))
+                        .getMessage();
         assertTrue(reason.contains(part), reason);
     }
 
@@ -76,7 +79,7 @@ class ProviderClientTest {
         assertEquals(List.of(), other.requests);
 
         new ProviderClient(read(JwtSettings.KEY_ORIGINS, other.issuer + "/certs"), PATIENT)
-                .keysOf(provider.issuer);
+                .keysOf(provider.issuer, unreadable -> {});
         assertEquals(List.of(FaultyProvider.KEYS), other.requests);
     }
 
@@ -140,7 +143,8 @@ class ProviderClientTest {
                 "{\"keys\":[null,7,{\"kty\":\"later\"},{\"kty\":\"RSA\"}," + key + "]}");
         assertEquals(
                 List.of(key),
-                new ProviderClient(JwtSettings.NONE, PATIENT).keysOf(provider.issuer));
+                new ProviderClient(JwtSettings.NONE, PATIENT)
+                        .keysOf(provider.issuer, unreadable -> {}));
     }
 
     @Test
@@ -165,7 +169,7 @@ class ProviderClientTest {
         assertEquals(
                 List.of(),
                 new ProviderClient(read(JwtSettings.CA, file.toString()), PATIENT)
-                        .keysOf(provider.issuer));
+                        .keysOf(provider.issuer, unreadable -> {}));
     }
 
     private static X509Certificate selfSigned(final KeyPair pair) throws Exception {

@@ -14,6 +14,7 @@ import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyOperation;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
@@ -89,6 +90,7 @@ class TokenVerifierTest implements Healthy {
                         new JWTClaimsSet.Builder()
                                 .issuer(provider.issuer)
                                 .audience("shop")
+                                .claim("jti", 7)
                                 .expirationTime(new Date(4_102_444_800_000L))
                                 .build());
         jwt.sign(new RSASSASigner(key.toPrivateKey(), Set.of(AllowWeakRSAKey.getInstance())));
@@ -187,6 +189,48 @@ class TokenVerifierTest implements Healthy {
         publish(second);
         assertNull(check(token(second, "second")));
         assertEquals(TokenRefusal.UNKNOWN_KEY, check(next));
+    }
+
+    @Test
+    void shouldFetchARenewedKeyAfterAWrongSignatureAtALimitedPace() throws Exception {
+        assertNull(check(token(first, "first")));
+        final String renewed = token(second, "first");
+        for (int i = 0; i < 10; i++) {
+            assertEquals(TokenRefusal.SIGNATURE, check(renewed));
+        }
+        assertEquals(3, provider.fetches());
+
+        publish(new RSAKey.Builder(second).keyID("first").build());
+        pass(Duration.ofSeconds(5));
+        assertNull(check(renewed));
+    }
+
+    @Test
+    void shouldRespectTheOperationsOfAKeyAndLogUnknownOnes() throws Exception {
+        final String keys =
+                new JWKSet(
+                                List.<JWK>of(
+                                        new RSAKey.Builder(first)
+                                                .keyOperations(Set.of(KeyOperation.VERIFY))
+                                                .build(),
+                                        new RSAKey.Builder(second)
+                                                .keyOperations(Set.of(KeyOperation.ENCRYPT))
+                                                .build(),
+                                        new RSAKey.Builder(second)
+                                                .keyID("third")
+                                                .keyOperations(Set.of(KeyOperation.WRAP_KEY))
+                                                .build()))
+                        .toString();
+        provider.serve(FaultyProvider.KEYS, 200, keys.replace("wrapKey", "attest"));
+
+        assertNull(check(token(first, "first")));
+        assertEquals(TokenRefusal.UNKNOWN_KEY, check(token(second, "second")));
+        assertEquals(
+                1,
+                log.stream()
+                        .filter(line -> line.matches(".*cannot be used: kid third.*attest"))
+                        .count(),
+                log::toString);
     }
 
     @Test
