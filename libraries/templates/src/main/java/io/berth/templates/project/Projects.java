@@ -1,5 +1,7 @@
 package io.berth.templates.project;
 
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
@@ -159,6 +161,7 @@ final class Projects {
                             "it is older than the template or the sources, so Berth starts from those; to deploy it, name this file",
                             false));
         }
+        syntaxErrorIn(directoryOf(template).resolve(SAM_CONFIG)).ifPresent(omissions::add);
         if (!samSetting(directoryOf(template), "parameter_overrides").isMissingNode()) {
             omissions.add(
                     new Omission(
@@ -168,6 +171,21 @@ final class Projects {
                             true));
         }
         return omissions;
+    }
+
+    private static Optional<Omission> syntaxErrorIn(final Path config) {
+        try {
+            new TomlMapper().readTree(Files.isRegularFile(config) ? Documents.text(config) : "");
+            return Optional.empty();
+        } catch (final JacksonException malformed) {
+            final JsonLocation place = malformed.getLocation();
+            return Optional.of(
+                    new Omission(
+                            new Position(config, place == null ? 0 : place.getLineNr()),
+                            "settings such as the region",
+                            "the file is not valid TOML, so only its stack_name is read: correct it",
+                            true));
+        }
     }
 
     /** Returns a setting that {@code sam deploy} reads in its default environment. */
@@ -190,7 +208,7 @@ final class Projects {
             try {
                 return new TomlMapper().readTree(attempt);
             } catch (final IOException ignored) {
-                // SAM reports the error itself.
+                // The plan reports the error as an omission.
             }
         }
         return MissingNode.getInstance();

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 record ServiceFunction(Service service, String key) {
     private static final int DEFAULT_MEMORY_MB = 1024;
     private static final int DEFAULT_TIMEOUT_S = 6;
+    private static final int MAX_NAME = 64;
 
     Section section() {
         return service.functions().section(key);
@@ -66,9 +67,7 @@ record ServiceFunction(Service service, String key) {
                         id(),
                         "AWS::Lambda::Function",
                         "FunctionName",
-                        Nodes.or(
-                                function.get("name"),
-                                service.name() + '-' + service.stage() + '-' + key),
+                        name(),
                         "Description",
                         function.get("description"),
                         "Handler",
@@ -112,6 +111,18 @@ record ServiceFunction(Service service, String key) {
         addAlias();
         addUrl();
         addEventSettings();
+    }
+
+    /** The application's name is no part of it, so {@code --name} would not shorten it. */
+    private Node name() {
+        final Node name =
+                Nodes.or(section().get("name"), service.name() + '-' + service.stage() + '-' + key);
+        if (name.isScalar() && name.text().length() > MAX_NAME) {
+            throw name.error(
+                    "the function's name %.100s has more than %d characters: shorten the service's name, or give the function a shorter 'name'"
+                            .formatted(name.text(), MAX_NAME));
+        }
+        return name;
     }
 
     private Map<String, Node> combined(final String name) {

@@ -158,4 +158,28 @@ class ProjectsTest {
         assertEquals("us-east-1", read().functions().get(0).region());
         assertEquals(List.of("the region"), Plans.omitted(read(), true));
     }
+
+    @Test
+    void shouldReportASamconfigThatDoesNotParse() throws IOException {
+        write("template.yaml", Plans.FUNCTION, 10);
+        write(
+                "samconfig.toml",
+                "[default.deploy.parameters]\nregion =\u00a0'eu-west-1'\nstack_name = 'orders'",
+                10);
+
+        assertEquals("orders", read().name());
+        assertEquals(List.of("settings such as the region"), Plans.omitted(read(), true));
+    }
+
+    @Test
+    void shouldNotAdviseAnotherApplicationNameForALongServerlessName() throws IOException {
+        write(
+                "serverless.yml",
+                "service: %s\nprovider: {name: aws}\nfunctions: {f: {handler: a.b}}"
+                        .formatted("s".repeat(60)),
+                10);
+
+        final String message = assertThrows(TemplateException.class, this::read).getMessage();
+        assertTrue(message.endsWith("give the function a shorter 'name'"), message);
+    }
 }
