@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,13 +42,15 @@ final class GoRecipe extends BuildRecipe {
                         : Archive.BOOTSTRAP;
         final String name = handler.substring(handler.lastIndexOf('/') + 1);
         final List<String> places =
-                List.of(
-                        handler.replaceFirst("[^/]*\\.go$", ""),
-                        "",
-                        name,
-                        "cmd/" + name,
-                        "functions/" + name,
-                        "src/" + name);
+                new ArrayList<>(
+                        List.of(
+                                handler.replaceFirst("[^/]*\\.go$", ""),
+                                name,
+                                "cmd/" + name,
+                                "functions/" + name,
+                                "src/" + name));
+        // SAM builds the directory that it is given. The functions of a Serverless file share one.
+        places.add(request.selection() == null || name.isEmpty() ? 1 : places.size(), "");
         for (final String place : places) {
             final Path program = request.path().resolve(place).normalize();
             final Optional<Path> module =
@@ -58,15 +61,31 @@ final class GoRecipe extends BuildRecipe {
                 final Path built = request.path().resolve(executable);
                 return isSource(built)
                                 || !Files.isRegularFile(built)
-                                || isElf(built)
-                                        && SourceTimes.isOutdated(
-                                                built, module.get(), GoRecipe::isSource)
+                                || isElf(built) && isOutdated(built, module.get(), index)
                         ? Optional.of(
                                 new GoRecipe(request, index, executable, program, module.get()))
                         : Optional.empty();
             }
         }
         return Optional.empty();
+    }
+
+    /** A package can embed any file in or below its directory. */
+    private static boolean isOutdated(final Path built, final Path module, final SourceIndex index)
+            throws IOException {
+        final List<Path> embedding = new ArrayList<>();
+        for (final Path file : index.filesIn(module).values()) {
+            if (isSource(file) && SourceIndex.text(file).contains("//go:embed")) {
+                embedding.add(file.getParent().toRealPath());
+            }
+        }
+        return SourceTimes.isOutdated(
+                built,
+                module,
+                file ->
+                        isSource(file)
+                                || embedding.stream().anyMatch(file::startsWith)
+                                        && !Files.isExecutable(file));
     }
 
     /** A {@code bootstrap} that is a script is the project's own, and no result of Go. */

@@ -53,6 +53,11 @@ final class GradleRecipe extends JavaRecipe {
     }
 
     @Override
+    String releaseOption() {
+        return "-PberthRelease=";
+    }
+
+    @Override
     String script() throws IOException {
         return SourceIndex.text(scriptIn(project, "build").orElseThrow());
     }

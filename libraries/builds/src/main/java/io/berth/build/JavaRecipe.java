@@ -21,6 +21,12 @@ public abstract class JavaRecipe extends BuildRecipe {
             Pattern.compile("(?!original-).*(?<!-sources|-javadoc|-tests|-plain)\\.jar");
     private static final Pattern PACKS_LIBRARIES =
             Pattern.compile("shade|shadow|assembly|zipTree|copy-dependencies|quarkus|micronaut");
+
+    /** Gradle 9 and Maven 4 need this version to run, whichever one they compile for. */
+    private static final int TOOL_VERSION = 17;
+
+    private static final Pattern JVM_TOO_OLD =
+            Pattern.compile("(?i)requires (JVM|Java) \\d+|UnsupportedClassVersionError");
     private static final Pattern SOURCE =
             Pattern.compile("(?s).*/(src/main/.*|pom\\.xml|[^/]*\\.gradle(\\.kts)?)");
 
@@ -84,8 +90,13 @@ public abstract class JavaRecipe extends BuildRecipe {
     private boolean isCurrent() throws IOException {
         final Optional<Path> result = earlierResult();
         return result.isPresent()
-                && !SourceTimes.isOutdated(
-                        result.get(), top(), file -> SOURCE.matcher(file.toString()).matches());
+                && roots().stream()
+                        .noneMatch(
+                                root ->
+                                        SourceTimes.isOutdated(
+                                                result.get(),
+                                                root,
+                                                file -> SOURCE.matcher(file.toString()).matches()));
     }
 
     /** The user's own build is kept, since it may have had options that Berth does not know. */
@@ -108,6 +119,9 @@ public abstract class JavaRecipe extends BuildRecipe {
     abstract boolean hasLibraries() throws IOException;
 
     abstract String program();
+
+    /** Returns the start of the option that makes a newer JDK compile for a version of Java. */
+    abstract String releaseOption();
 
     abstract List<String> arguments(BuildWorkspace workspace) throws IOException;
 
@@ -141,7 +155,7 @@ public abstract class JavaRecipe extends BuildRecipe {
     }
 
     @Override
-    final List<Path> roots() throws IOException {
+    List<Path> roots() throws IOException {
         return List.of(top());
     }
 
@@ -178,25 +192,18 @@ public abstract class JavaRecipe extends BuildRecipe {
                             "no JDK for %s was found, so the build may fail: set JAVA_HOME to one"
                                     .formatted(request.runtime()));
         }
-        final Map<String, String> variables =
-                jdk.map(home -> Map.of("JAVA_HOME", home.toString())).orElse(Map.of());
-        final List<List<String>> launchers = launchers(workspace.tools, workspace);
-        for (final List<String> launcher : launchers) {
-            final List<String> command = new ArrayList<>(launcher);
-            command.addAll(arguments(workspace));
-            try {
-                workspace.run(workspace.copyOf(top()), variables, command);
-                break;
-            } catch (final BuildFailure failure) {
-                // A wrapper needs its jar and a download, which an installed tool does not.
-                final boolean isOfWrapper =
-                        failure.isUnavailable()
-                                || failure.output()
-                                        .matches("(?is).*wrapper(main|\\.jar|\\.Install).*");
-                if (!isOfWrapper || launcher == launchers.get(launchers.size() - 1)) {
-                    throw failure;
-                }
+        try {
+            runTool(workspace, jdk, List.of());
+        } catch (final BuildFailure failure) {
+            if (!JVM_TOO_OLD.matcher(failure.output()).find()
+                    || request.version().isEmpty()
+                    || Integer.parseInt(request.version()) >= TOOL_VERSION) {
+                throw failure;
             }
+            runTool(
+                    workspace,
+                    Jdks.oldestFor(String.valueOf(TOOL_VERSION), workspace.tools),
+                    List.of(releaseOption() + request.version()));
         }
         if (!namesArtifact()) {
             return collect(workspace);
@@ -215,5 +222,31 @@ public abstract class JavaRecipe extends BuildRecipe {
                                             .toList()));
         }
         return Product.ofZip(artifact);
+    }
+
+    private void runTool(
+            final BuildWorkspace workspace, final Optional<Path> jdk, final List<String> options)
+            throws IOException {
+        final Map<String, String> variables =
+                jdk.map(home -> Map.of("JAVA_HOME", home.toString())).orElse(Map.of());
+        final List<List<String>> launchers = launchers(workspace.tools, workspace);
+        for (final List<String> launcher : launchers) {
+            final List<String> command = new ArrayList<>(launcher);
+            command.addAll(options);
+            command.addAll(arguments(workspace));
+            try {
+                workspace.run(workspace.copyOf(top()), variables, command);
+                break;
+            } catch (final BuildFailure failure) {
+                // A wrapper needs its jar and a download, which an installed tool does not.
+                final boolean isOfWrapper =
+                        failure.isUnavailable()
+                                || failure.output()
+                                        .matches("(?is).*wrapper(main|\\.jar|\\.Install).*");
+                if (!isOfWrapper || launcher == launchers.get(launchers.size() - 1)) {
+                    throw failure;
+                }
+            }
+        }
     }
 }

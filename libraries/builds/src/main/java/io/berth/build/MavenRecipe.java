@@ -50,6 +50,23 @@ final class MavenRecipe extends JavaRecipe {
         return top;
     }
 
+    /** A parent is at {@code ../pom.xml} by default, and need not list its children. */
+    @Override
+    List<Path> roots() throws IOException {
+        final List<Path> roots = new ArrayList<>(List.of(top()));
+        for (Path up = top();
+                up.getParent() != null && SourceIndex.text(up.resolve(FILE)).contains("<parent>");
+                up = up.getParent()) {
+            roots.add(up.resolveSibling(FILE));
+        }
+        return roots;
+    }
+
+    @Override
+    String releaseOption() {
+        return "-Dmaven.compiler.release=";
+    }
+
     @Override
     String script() throws IOException {
         return SourceIndex.text(project.resolve(FILE)) + SourceIndex.text(top().resolve(FILE));

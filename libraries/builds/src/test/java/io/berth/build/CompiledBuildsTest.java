@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.code.Archive;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +79,47 @@ class CompiledBuildsTest {
         assertTrue(
                 failure.getMessage().contains(project.root + "/shared/src/main/java/Text.java:[1,"),
                 failure::getMessage);
+    }
+
+    @Test
+    void shouldFindAMavenParentThatListsNoModules() throws Exception {
+        project.offer("mvn");
+        project.environment.put("MAVEN_OPTS", QUICK_JVM);
+        writeJava();
+        writePom(".", "all", "<packaging>pom</packaging>");
+        writePom(
+                "shared",
+                "shared",
+                "<parent><groupId>example</groupId><artifactId>all</artifactId><version>1</version></parent>");
+
+        assertEquals(
+                List.of("Text.class"),
+                project.build(project.request("shared", "java17", "Text.class")).names());
+    }
+
+    @Test
+    void shouldRunGradleOnANewerJdkAndCompileForTheFunctionsVersion() throws Exception {
+        project.offer("gradle");
+        project.environment.put("GRADLE_USER_HOME", project.environment.get("HOME") + "/.gradle");
+        project.write("jdk/release", "JAVA_VERSION=\"11.0.1\"");
+        for (final String program : List.of("java", "javac")) {
+            project.write(
+                            "jdk/bin/" + program,
+                            "#!/bin/sh\necho Gradle requires JVM 17 or later to run.; exit 1")
+                    .toFile()
+                    .setExecutable(true);
+        }
+        project.environment.put("JAVA_HOME", project.root.resolve("jdk").toString());
+        writeJava();
+        project.write("shared/gradle.properties", "org.gradle.jvmargs=" + QUICK_JVM);
+        project.write("shared/settings.gradle", "");
+        project.write("shared/build.gradle", "plugins { id 'java' }");
+
+        final List<Byte> majorVersions = new ArrayList<>();
+        project.build(project.request("shared", "java11", "Text.class"))
+                .read(name -> true, (name, content) -> majorVersions.add(content[7]));
+
+        assertEquals(List.of((byte) 55), majorVersions);
     }
 
     @Test
