@@ -26,6 +26,11 @@ abstract class BuildRecipe {
         return Optional.empty();
     }
 
+    /** Returns the lock file that decides the versions of the packages. */
+    Optional<Path> lock() {
+        return Optional.empty();
+    }
+
     /** Returns the directory that is built, which names the workspace. */
     Path directory() {
         return request.path();
@@ -72,7 +77,10 @@ abstract class BuildRecipe {
 
     abstract Fallback fallback() throws IOException;
 
-    /** Returns what the unbuilt files lack, as a sentence without its full stop. */
+    /**
+     * Returns what the unbuilt files lack, as a sentence without its full stop. It is empty if they
+     * are as the build would make them.
+     */
     abstract String need() throws IOException;
 
     /** Runs the build on the workspace's copy of the inputs. */

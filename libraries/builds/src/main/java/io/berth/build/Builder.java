@@ -28,7 +28,7 @@ import java.util.UUID;
  */
 public final class Builder {
     /** A change of any recipe's result needs a new number, so that old results are not used. */
-    static final int FORMAT = 3;
+    static final int FORMAT = 4;
 
     private static final int WORKSPACE_DIGITS = 16;
 
@@ -140,7 +140,12 @@ public final class Builder {
             return build.title();
         }
 
-        /** Returns what the files lack without the build, as a sentence. */
+        /** Returns a text such as {@code " from src/uv.lock"}, which is empty without a lock. */
+        public String origin() {
+            return recipe.lock().map(lock -> " from " + shown(lock)).orElse("");
+        }
+
+        /** Returns what the files lack without the build, as a sentence, or an empty text. */
         public String need() throws IOException {
             return recipe.need();
         }

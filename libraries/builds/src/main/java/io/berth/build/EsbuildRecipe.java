@@ -2,8 +2,8 @@ package io.berth.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.FileTrees;
-import io.berth.code.RuntimeLabels;
 import io.berth.templates.BuildSettings;
+import io.berth.templates.SourceTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +126,8 @@ final class EsbuildRecipe extends BuildRecipe {
     }
 
     /**
-     * Unless the template asks for esbuild, JavaScript beside its TypeScript is a finished build.
+     * Unless the template asks for esbuild, JavaScript beside its TypeScript is a finished build,
+     * if no TypeScript is newer.
      */
     private static Optional<String> sourceOf(
             final Path base, final String written, final boolean prefersTypeScript) {
@@ -141,7 +142,20 @@ final class EsbuildRecipe extends BuildRecipe {
         return Stream.of(stem, stem + "/index")
                 .flatMap(name -> endings.stream().map(name::concat))
                 .filter(name -> isScript(name) && Files.isRegularFile(base.resolve(name)))
+                .filter(name -> !isOutdatedResult(base, name))
                 .findFirst();
+    }
+
+    private static boolean isOutdatedResult(final Path base, final String name) {
+        return !isTypeScript(name)
+                && Files.isRegularFile(base.resolve(name.replaceFirst("js$", "ts")))
+                && name.endsWith("js")
+                && SourceTimes.isOutdated(
+                        base.resolve(name),
+                        base,
+                        file ->
+                                isTypeScript(file.toString())
+                                        && !file.toString().endsWith(".d.ts"));
     }
 
     private static boolean isTypeScript(final String name) {
@@ -155,6 +169,11 @@ final class EsbuildRecipe extends BuildRecipe {
     @Override
     String tool() {
         return NAME;
+    }
+
+    @Override
+    Optional<Path> lock() {
+        return project.lock();
     }
 
     private boolean hasPackages() throws IOException {
@@ -274,7 +293,9 @@ final class EsbuildRecipe extends BuildRecipe {
         if (bundling.packages() == null) {
             // A package of the same repository may be TypeScript itself.
             final JsonNode versions = index.manifestOf(project.directory).path("dependencies");
+            final List<String> members = project.typeScriptMembers();
             dependencies.stream()
+                    .filter(name -> !members.contains(name))
                     .filter(
                             name ->
                                     !versions.path(name)
@@ -367,8 +388,7 @@ final class EsbuildRecipe extends BuildRecipe {
 
     /** Without its install script, npm's package starts Node only to start the real program. */
     private static Path nativeProgramOf(final Path command) throws IOException {
-        final String processor =
-                Builder.ownArchitecture().equals(RuntimeLabels.ARM) ? "arm64" : "x64";
+        final String processor = NodePlatform.of(Builder.ownArchitecture()).processor();
         final Path program =
                 command.toRealPath()
                         .resolveSibling("../../@esbuild/linux-" + processor + "/bin/" + NAME)
@@ -384,6 +404,7 @@ final class EsbuildRecipe extends BuildRecipe {
             others.keySet().removeIf(NpmIgnore.of(request, base)::excludes);
             // Node would prefer an uncompiled file to its result with another extension.
             others.keySet().removeAll(entries);
+            entries.forEach(entry -> others.remove(entry.replaceFirst("ts$", "js")));
         } else {
             others.putAll(workspace.copiesOf(index.named(request, base)));
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +23,20 @@ record IgnoreRule(DockerIgnore pattern, boolean excludes) {
                 .lines()
                 .flatMap(line -> of(line.strip(), true))
                 .toList();
+    }
+
+    /** Returns whether a {@code .gitignore} above the file excludes it from a clone. */
+    static boolean isIgnoredByGit(final Path file, final SourceIndex index) throws IOException {
+        for (final Path up : SourceIndex.upwards(file.getParent())) {
+            final Optional<IgnoreRule> last =
+                    index.remembered(() -> in(up.resolve(".gitignore")), "gitignore", up).stream()
+                            .filter(rule -> rule.matches(up.relativize(file).toString()))
+                            .reduce((first, second) -> second);
+            if (last.isPresent()) {
+                return last.get().excludes;
+            }
+        }
+        return false;
     }
 
     /** Translates a line in Git's syntax, which a leading {@code !} reverses. */

@@ -50,8 +50,7 @@ enum Imports {
         if (request.hasUnknownLayers()) {
             return Fallback.ALWAYS;
         }
-        final List<String> lacking =
-                missing.stream().filter(name -> !inLambda.matcher(name).matches()).toList();
+        final List<String> lacking = missing.stream().filter(name -> !isInLambda(name)).toList();
         Fallback fallback = Fallback.ALWAYS;
         for (final Map.Entry<String, Boolean> module : in(directory, request, index).entrySet()) {
             if (lacking.stream().anyMatch(name -> provides.test(name, module.getKey()))) {
@@ -76,7 +75,7 @@ enum Imports {
                 request.patterns());
     }
 
-    private Map<String, Boolean> in(final Map<String, Path> sources) throws IOException {
+    Map<String, Boolean> in(final Map<String, Path> sources) throws IOException {
         final Map<String, Boolean> modules = new HashMap<>();
         for (final Map.Entry<String, Path> source : sources.entrySet()) {
             if (files.matcher(source.getKey()).matches()
@@ -93,6 +92,15 @@ enum Imports {
             }
         }
         return modules;
+    }
+
+    boolean isInLambda(final String name) {
+        return inLambda.matcher(name).matches();
+    }
+
+    /** Returns the sentence about packages that are present by their names. */
+    static String doubt(final Path list) {
+        return "Berth cannot tell whether the installed packages have the versions of " + list;
     }
 
     /** Returns the sentence about packages that a file lists in vain. */

@@ -2,14 +2,11 @@ package io.berth.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.FileTrees;
-import io.berth.code.RuntimeLabels;
-import io.berth.templates.BuildSettings;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +25,7 @@ final class NodeProject {
     private static final List<String> FILES =
             List.of(
                     MANIFEST,
-                    "package-lock.json",
+                    NpmLock.FILE,
                     "npm-shrinkwrap.json",
                     "pnpm-lock.yaml",
                     PNPM_WORKSPACE,
@@ -59,7 +56,7 @@ final class NodeProject {
     }
 
     private static String managerOf(final Path top, final String declared) {
-        final boolean hasNpmLock = Files.exists(top.resolve("package-lock.json"));
+        final boolean hasNpmLock = Files.exists(top.resolve(NpmLock.FILE));
         if (declared.matches("(npm|pnpm|yarn)@.*")) {
             return declared.substring(0, declared.indexOf('@'));
         }
@@ -278,82 +275,40 @@ final class NodeProject {
 
     private void installNow(final BuildWorkspace workspace, final boolean isWhole)
             throws IOException {
-        final Path copy = workspace.copyOf(top);
-        final List<String> command = new ArrayList<>(List.of(workspace.tools.require(manager, "")));
-        command.addAll(installArguments(isWhole));
-        try {
-            workspace.run(copy, variables(workspace.tools), command);
-        } catch (final BuildFailure failure) {
-            if (!failure.output().contains("--legacy-peer-deps")) {
-                throw failure;
-            }
-            workspace
-                    .tools
-                    .progress()
-                    .announce(
-                            "the peer dependencies conflict, so npm installs with --legacy-peer-deps");
-            command.add("--legacy-peer-deps");
-            workspace.run(copy, variables(workspace.tools), command);
-        }
-        // npm only links a package that a path names, and leaves its own packages to its owner.
-        for (final String name : manager.equals("npm") ? dependencies() : List.<String>of()) {
-            final Path link = copy.resolve(MODULES).resolve(name);
-            if (Files.isSymbolicLink(link)
-                    && Files.exists(link)
-                    && !link.toRealPath().startsWith(copy)
-                    && !namesIn(SourceIndex.readManifest(link), "dependencies").isEmpty()) {
-                workspace.run(link.toRealPath(), variables(workspace.tools), command);
-            }
-        }
-    }
-
-    private List<String> installArguments(final boolean isWhole) throws IOException {
-        if (manager.equals("npm")) {
-            final boolean isStrict =
-                    request.settings().options().containsKey(BuildSettings.NPM_CI)
-                            && Files.exists(top.resolve("package-lock.json"));
-            return List.of(
-                    isStrict ? "ci" : "install",
-                    isWhole ? "--include=dev" : "--omit=dev",
-                    "--prefer-offline",
-                    "--no-audit",
-                    "--no-fund");
-        }
-        if (manager.equals("pnpm")) {
-            return List.of("install", "--prod=" + !isWhole, "--prefer-offline");
-        }
-        final boolean isClassic =
-                !SourceIndex.text(top.resolve("yarn.lock")).contains("__metadata:")
-                        && !Files.exists(top.resolve(".yarnrc.yml"));
-        return isClassic
-                ? List.of(
-                        "install",
-                        "--production=" + !isWhole,
-                        "--prefer-offline",
-                        "--non-interactive")
-                : List.of("install");
-    }
-
-    private Map<String, String> variables(final Tools tools) {
-        final String processor = request.architecture().equals(RuntimeLabels.ARM) ? "arm64" : "x64";
-        final Map<String, String> variables = new HashMap<>(NpmPackages.variables(tools));
-        variables.putAll(
-                Map.of(
-                        "npm_config_os", "linux",
-                        "npm_config_cpu", processor,
-                        "YARN_NODE_LINKER", "node-modules",
-                        "HUSKY", "0"));
-        if (!request.architecture().equals(Builder.ownArchitecture())) {
-            // Install scripts that download a binary read this. npm itself warns of it.
-            variables.put("npm_config_arch", processor);
-        }
-        return variables;
+        new NodeInstaller(workspace, manager, request)
+                .install(workspace.copyOf(top), dependencies(), isWhole);
     }
 
     void runScript(final BuildWorkspace workspace, final String name) throws IOException {
-        workspace.run(
-                workspace.copyOf(directory),
-                variables(workspace.tools),
-                List.of(workspace.tools.require(manager, ""), "run", name));
+        new NodeInstaller(workspace, manager, request)
+                .run(workspace.copyOf(directory), List.of("run", name));
+    }
+
+    /** Returns the lock file that the tool installs from. */
+    Optional<Path> lock() {
+        final Stream<String> names =
+                switch (manager) {
+                    case "pnpm" -> Stream.of("pnpm-lock.yaml");
+                    case "yarn" -> Stream.of("yarn.lock");
+                    default -> Stream.of("npm-shrinkwrap.json", NpmLock.FILE);
+                };
+        return names.map(top::resolve).filter(Files::exists).findFirst();
+    }
+
+    /** Returns the names of the workspace's members whose entry point is TypeScript. */
+    List<String> typeScriptMembers() throws IOException {
+        final List<String> names = new ArrayList<>();
+        for (final Path member : roots().stream().filter(Files::isDirectory).toList()) {
+            final JsonNode manifest = index.manifestOf(member);
+            if (Stream.of("main", "module", "exports")
+                    .anyMatch(
+                            field ->
+                                    manifest.path(field)
+                                            .toString()
+                                            .matches(".*(?<!\\.d)\\.[cm]?tsx?\".*"))) {
+                names.add(manifest.path("name").asText());
+            }
+        }
+        return names;
     }
 }

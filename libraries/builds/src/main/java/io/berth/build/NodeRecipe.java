@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import io.berth.templates.SourceTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +29,19 @@ final class NodeRecipe extends BuildRecipe {
                         && request.handler() != null
                         && request.handler().matches("(?!/|node_modules/).+/.+")
                         && !request.hasUnknownLayers()
-                        && request.handlerFiles().stream()
-                                .noneMatch(name -> Files.exists(request.path().resolve(name)));
+                        && (earlierResult().isEmpty() || isGenerated(earlierResult().get()));
+    }
+
+    private Optional<Path> earlierResult() {
+        return request.handlerFiles().stream()
+                .map(request.path()::resolve)
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    private boolean isGenerated(final Path handler) throws IOException {
+        return request.handler().matches("(\\./)?\\.?(dist|build|out|output)/.*")
+                || IgnoreRule.isIgnoredByGit(handler, index);
     }
 
     static Optional<BuildRecipe> of(final BuildRequest request, final SourceIndex index)
@@ -39,28 +51,35 @@ final class NodeRecipe extends BuildRecipe {
                 request.isLayer() && !isWrapped ? request.path().resolve(IN_LAYER) : request.path();
         final NodeRecipe recipe =
                 new NodeRecipe(request, index, new NodeProject(directory, request, index));
-        return isWrapped
-                        || recipe.runsScript
-                        || !recipe.project.missing().isEmpty() && !recipe.isKeptByHand()
+        return isWrapped || recipe.runsScript || !recipe.project.dependencies().isEmpty()
                 ? Optional.of(recipe)
                 : Optional.empty();
     }
 
     /**
-     * An installation would lose a package that the code imports, and that only the project's own
-     * {@code node_modules} has. So such a project stays as it is, unless it needs what is missing.
+     * Returns a package that only the project's own {@code node_modules} has, although the code
+     * needs it. Files such as a linter's settings import development packages too, so for those
+     * only the handler's file counts.
      */
-    private boolean isKeptByHand() throws IOException {
+    private Optional<String> unlistedPackage() throws IOException {
         final Path modules = project.directory.resolve(NodeProject.MODULES);
+        if (!Files.isDirectory(modules) || request.isLayer() || fallback() != Fallback.ALWAYS) {
+            return Optional.empty();
+        }
         final List<String> listed = PackageTree.neededBy(index.manifestOf(project.directory));
-        return Files.isDirectory(modules)
-                && !request.isLayer()
-                && fallback() == Fallback.ALWAYS
-                && Imports.NODE.in(request.path(), request, index).keySet().stream()
-                        .anyMatch(
-                                name ->
-                                        !listed.contains(name)
-                                                && Files.exists(modules.resolve(name)));
+        final List<String> forDevelopment = project.developmentDependencies();
+        final Map<String, Boolean> ofHandler =
+                Imports.NODE.in(
+                        earlierResult().map(file -> Map.of("handler.js", file)).orElse(Map.of()));
+        return Imports.NODE.in(request.path(), request, index).keySet().stream()
+                .filter(name -> !listed.contains(name) && Files.exists(modules.resolve(name)))
+                .filter(
+                        name ->
+                                !forDevelopment.contains(name)
+                                        || ofHandler.containsKey(name)
+                                                && !Imports.NODE.isInLambda(name))
+                .sorted()
+                .findFirst();
     }
 
     /** SAM moves the files of a layer with a build method to where the runtime looks. */
@@ -77,7 +96,18 @@ final class NodeRecipe extends BuildRecipe {
     }
 
     @Override
+    Optional<Path> lock() {
+        return project.lock();
+    }
+
+    @Override
     void check(final Tools tools) throws IOException {
+        final Optional<String> unlisted = unlistedPackage();
+        if (unlisted.isPresent()) {
+            throw new BuildFailure(
+                    "an installation would lose the package %s, which the code imports: add it to the dependencies"
+                            .formatted(unlisted.get()));
+        }
         if (runsScript || !project.dependencies().isEmpty()) {
             project.check(tools);
         }
@@ -117,10 +147,13 @@ final class NodeRecipe extends BuildRecipe {
 
     @Override
     Fallback fallback() throws IOException {
-        if (runsScript || isWrapped(request)) {
+        if (isWrapped(request) || runsScript && earlierResult().isEmpty()) {
             return Fallback.NEVER;
         }
-        return request.isLayer()
+        if (runsScript && isResultOutdated()) {
+            return Fallback.IF_UNAVAILABLE;
+        }
+        return request.isLayer() && !project.missing().isEmpty()
                 ? Fallback.IF_IT_STARTS
                 : Imports.NODE.without(project.missing(), request.path(), request, index);
     }
@@ -130,9 +163,34 @@ final class NodeRecipe extends BuildRecipe {
         if (isWrapped(request) && project.missing().isEmpty()) {
             return "its files are not in the directory nodejs, where the runtime looks";
         }
-        return runsScript
-                ? "the script 'build' of package.json has not made the handler's file"
-                : Imports.lack(project.directory.resolve(NodeProject.MANIFEST), project.missing());
+        if (runsScript && earlierResult().isEmpty()) {
+            return "the script 'build' of package.json has not made the handler's file";
+        }
+        if (runsScript && isResultOutdated()) {
+            return earlierResult().get() + " is older than its sources";
+        }
+        if (!project.missing().isEmpty()) {
+            return Imports.lack(project.directory.resolve(NodeProject.MANIFEST), project.missing());
+        }
+        return project.dependencies().isEmpty()
+                ? ""
+                : NpmLock.differenceIn(project.directory, NodePlatform.of(request.architecture()));
+    }
+
+    private boolean isResultOutdated() {
+        return SourceTimes.isOutdated(
+                earlierResult().orElseThrow(),
+                request.path(),
+                file ->
+                        !file.startsWith(outputDirectory())
+                                && EsbuildRecipe.isScript(file.toString()));
+    }
+
+    /** Returns the first directory of the handler's path, such as {@code dist}. */
+    private Path outputDirectory() {
+        return request.path()
+                .resolve(request.handler().replaceFirst("^(?:\\./)?([^/]*).*", "$1"))
+                .normalize();
     }
 
     @Override
@@ -142,7 +200,7 @@ final class NodeRecipe extends BuildRecipe {
         }
         final Map<String, Path> own;
         if (runsScript) {
-            project.runScript(workspace, SCRIPT);
+            runScript(workspace);
         }
         if (runsScript || !project.generated(workspace).isEmpty()) {
             own = new SourceIndex(null).selected(request, workspace.copyOf(request.path()));
@@ -156,6 +214,20 @@ final class NodeRecipe extends BuildRecipe {
         return new Product()
                 .add(isWrapped(request) ? IN_LAYER + '/' : "", packed)
                 .add("", packages(workspace, project, needed, request));
+    }
+
+    private void runScript(final BuildWorkspace workspace) throws IOException {
+        // A fresh clone has no earlier result, whose leftovers would otherwise be deployed too.
+        for (final Path old : index.filesIn(outputDirectory()).values()) {
+            if (earlierResult().isPresent() && IgnoreRule.isIgnoredByGit(old, index)) {
+                Files.deleteIfExists(workspace.copyOf(old));
+            }
+        }
+        project.runScript(workspace, SCRIPT);
+        if (earlierResult().filter(file -> !Files.exists(workspace.copyOf(file))).isPresent()) {
+            throw new BuildFailure(
+                    "the script 'build' of package.json does not make " + earlierResult().get());
+        }
     }
 
     /**
@@ -172,7 +244,8 @@ final class NodeRecipe extends BuildRecipe {
                         workspace.copyOf(project.directory),
                         names,
                         workspace.own(""),
-                        NpmIgnore.of(request, project.directory))
+                        NpmIgnore.of(request, project.directory),
+                        NodePlatform.of(request.architecture()))
                 .forEach((name, file) -> files.put(request.prefix(IN_LAYER) + name, file));
         if (request.selection() != null) {
             files.keySet().removeIf(name -> !request.selection().keeps(name));

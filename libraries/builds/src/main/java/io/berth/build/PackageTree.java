@@ -28,14 +28,16 @@ final class PackageTree {
     private final Deque<String> open = new ArrayDeque<>();
     private final Path boundary;
     private final NpmIgnore ignored;
+    private final NodePlatform platform;
 
-    private PackageTree(final Path boundary, final NpmIgnore ignored) {
+    private PackageTree(final Path boundary, final NpmIgnore ignored, final NodePlatform platform) {
+        this.platform = platform;
         this.ignored = ignored;
         this.boundary = boundary;
     }
 
     /**
-     * Returns the files of the named packages and of all that they need.
+     * Returns the files of the named packages and of all that they need on the platform.
      *
      * @param boundary the directory above which no package is looked for.
      */
@@ -43,9 +45,10 @@ final class PackageTree {
             final Path project,
             final Collection<String> names,
             final Path boundary,
-            final NpmIgnore ignored)
+            final NpmIgnore ignored,
+            final NodePlatform platform)
             throws IOException {
-        final PackageTree tree = new PackageTree(boundary, ignored);
+        final PackageTree tree = new PackageTree(boundary, ignored, platform);
         tree.place("", project, names);
         while (!tree.open.isEmpty()) {
             final String place = tree.open.remove();
@@ -82,7 +85,9 @@ final class PackageTree {
         for (final String name : names) {
             final Optional<Path> wanted = resolve(installed, name);
             final Path visible = visibleFrom(dependent, name);
-            if (wanted.isEmpty() || wanted.get().equals(visible)) {
+            if (wanted.isEmpty()
+                    || wanted.get().equals(visible)
+                    || !platform.suits(SourceIndex.readManifest(wanted.get()))) {
                 continue;
             }
             final String place = (visible == null ? "" : dependent) + MODULES + name + '/';

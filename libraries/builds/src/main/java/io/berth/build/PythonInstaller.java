@@ -135,12 +135,17 @@ final class PythonInstaller {
                                         .strip());
         Files.deleteIfExists(lock);
         if (project.isLocked()) {
+            warnIfOutdated(uv, member);
             run(
                     member,
                     logins,
                     command(
                             uv,
-                            List.of("export", "--frozen", "--no-dev", "--no-emit-project"),
+                            List.of(
+                                    "export",
+                                    "--frozen",
+                                    "--no-default-groups",
+                                    "--no-emit-project"),
                             output));
         } else {
             run(
@@ -158,6 +163,17 @@ final class PythonInstaller {
                 lock.getParent(),
                 logins,
                 command(uv, installWithUv(target), List.of("--requirement", lock.toString())));
+    }
+
+    /** A new lock would have versions that nobody has tested, so an outdated one is still used. */
+    private void warnIfOutdated(final Path uv, final Path member) throws IOException {
+        try {
+            run(member, Map.of(), command(uv, List.of("lock", "--check"), List.of("--offline")));
+        } catch (final BuildFailure failure) {
+            tools.progress()
+                    .announce(
+                            "warning: uv cannot confirm that uv.lock matches pyproject.toml, so a package may be missing: run 'uv lock'");
+        }
     }
 
     /** An editable package would only point at this machine's files, so it becomes a plain one. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The directory of a Python project, and the places from which uv takes its packages. */
 final class PythonProject {
-    private static final String LOCK = "uv.lock";
+    static final String LOCK = "uv.lock";
     private static final String UV_SETTINGS = "uv.toml";
     private static final List<String> INDEX_KEYS =
             List.of("index", "index-url", "extra-index-url", "find-links");

@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import io.berth.code.FileTrees;
 import io.berth.json.Json;
 import io.berth.templates.BuildSettings;
 import java.io.IOException;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Installs a Python project's requirements, and the adapter of {@code serverless-wsgi}. */
@@ -18,6 +21,9 @@ final class PythonRecipe extends BuildRecipe {
     private static final String IN_LAYER = "python";
     private static final String LIST = "requirements.txt";
     private static final String PACKAGES = "site-packages";
+    private static final Pattern RECORD =
+            Pattern.compile(
+                    "((?:python/(?:lib/[^/]+/site-packages/)?)?)(([\\w.]+)-[^/]*\\.dist-info/)RECORD");
     private static final String WSGI = "serverless-wsgi";
     private static final String WSGI_VERSION = "3.1.0";
     private static final String WSGI_HANDLER = "wsgi_handler.py";
@@ -82,7 +88,7 @@ final class PythonRecipe extends BuildRecipe {
     }
 
     private boolean installs() {
-        return !missing.isEmpty() || !wsgiApp.isEmpty();
+        return requirements != null && !requirements.lines().isEmpty() || !wsgiApp.isEmpty();
     }
 
     /** SAM moves the files of a layer with a build method to where the runtime looks. */
@@ -129,6 +135,13 @@ final class PythonRecipe extends BuildRecipe {
                         it ->
                                 "the packages in %s may come from the public index, because %s, or name the index in it"
                                         .formatted(requirements.file(), it));
+    }
+
+    @Override
+    Optional<Path> lock() {
+        return Optional.ofNullable(listingProject())
+                .filter(PythonProject::isLocked)
+                .map(one -> one.top.resolve(PythonProject.LOCK));
     }
 
     /** Returns null unless a {@code pyproject.toml} lists the packages. */
@@ -193,7 +206,7 @@ final class PythonRecipe extends BuildRecipe {
         if (isWrapped() || !wsgiApp.isEmpty()) {
             return Fallback.NEVER;
         }
-        return request.isLayer()
+        return request.isLayer() && !missing.isEmpty()
                 ? Fallback.IF_IT_STARTS
                 : Imports.PYTHON.without(missing, request.path(), request, index);
     }
@@ -203,8 +216,11 @@ final class PythonRecipe extends BuildRecipe {
         if (!missing.isEmpty()) {
             return Imports.lack(requirements.file(), missing);
         }
-        return isWrapped()
-                ? "its files are not in the directory python, where the runtime looks"
+        if (isWrapped()) {
+            return "its files are not in the directory python, where the runtime looks";
+        }
+        return wsgiApp.isEmpty()
+                ? Imports.doubt(requirements.file())
                 : "the handler of " + WSGI + " is missing";
     }
 
@@ -213,7 +229,7 @@ final class PythonRecipe extends BuildRecipe {
         final Map<String, Path> own = workspace.copiesOf(index.selected(request, request.path()));
         final Product product = new Product();
         if (installs()) {
-            product.add(request.prefix(IN_LAYER), packages(workspace, own.keySet()));
+            product.add(request.prefix(IN_LAYER), packages(workspace, own));
         }
         if (!wsgiApp.isEmpty()) {
             product.add("", wsgiFiles(workspace));
@@ -232,7 +248,8 @@ final class PythonRecipe extends BuildRecipe {
                                 .matches("(?s).*(directory|editable) = \"(?!\\.\").*"));
     }
 
-    private Map<String, Path> packages(final BuildWorkspace workspace, final Set<String> own)
+    /** Installs the packages, and removes their earlier installations from {@code own}. */
+    private Map<String, Path> packages(final BuildWorkspace workspace, final Map<String, Path> own)
             throws IOException {
         final boolean hasPaths = hasPaths();
         final List<Path> read =
@@ -256,18 +273,55 @@ final class PythonRecipe extends BuildRecipe {
                                         listingProject(),
                                         wsgiApp.isEmpty() ? List.of() : List.of("werkzeug"),
                                         workspace.emptied(PACKAGES)));
+        final Path packages = workspace.own(PACKAGES);
+        removeEarlierInstallations(own, packages);
         // A package that the project has copied must not be mixed with another version's files.
         final Set<String> copied =
-                own.stream()
+                own.keySet().stream()
                         .filter(name -> name.matches("\\w+/__init__\\.py"))
                         .map(name -> name.substring(0, name.indexOf('/')))
                         .collect(Collectors.toSet());
-        final Path packages = workspace.own(PACKAGES);
+        copied.stream()
+                .filter(name -> Files.isDirectory(packages.resolve(name)))
+                .sorted()
+                .forEach(
+                        name ->
+                                workspace
+                                        .tools
+                                        .progress()
+                                        .announce(
+                                                "warning: the project's own directory %s replaces the installed package of that name"
+                                                        .formatted(name)));
         return FileListing.of(
                 packages,
                 one ->
                         one.getParent().equals(packages)
                                 && copied.contains(one.getFileName().toString()));
+    }
+
+    /** Each installed distribution lists its files in {@code RECORD}. */
+    private static void removeEarlierInstallations(final Map<String, Path> own, final Path packages)
+            throws IOException {
+        final Set<String> installed =
+                FileTrees.list(packages).stream()
+                        .map(one -> RECORD.matcher(one.getFileName() + "/RECORD"))
+                        .filter(Matcher::matches)
+                        .map(one -> Requirements.normalized(one.group(3)))
+                        .collect(Collectors.toSet());
+        for (final Map.Entry<String, Path> file : Map.copyOf(own).entrySet()) {
+            final Matcher record = RECORD.matcher(file.getKey());
+            if (record.matches() && installed.contains(Requirements.normalized(record.group(3)))) {
+                SourceIndex.text(file.getValue())
+                        .lines()
+                        .forEach(
+                                line ->
+                                        own.remove(
+                                                record.group(1)
+                                                        + line.replaceAll(
+                                                                "^\"|\"?,[^,]*,[^,]*$", "")));
+                own.keySet().removeIf(name -> name.startsWith(record.group(1) + record.group(2)));
+            }
+        }
     }
 
     private Map<String, Path> wsgiFiles(final BuildWorkspace workspace) throws IOException {

@@ -36,12 +36,17 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
                             + "|failed to establish a new connection|dns error|network is unreachable|connection refused|connect timed out"
                             + "|failure in name resolution|name or service not known|dial tcp|offline mode|network was disabled");
 
+    /** What npm, pnpm and Yarn print if an install script fails, which may download on its own. */
+    private static final Pattern SCRIPT_FAILURE =
+            Pattern.compile(
+                    "npm (error|ERR!) command failed|ELIFECYCLE|: Command failed\\.|couldn't be built");
+
     /** The first line that matches the earliest of these is the most likely cause. */
     private static final List<Pattern> CAUSES =
             Stream.of(
                             "\\bBecause \\S",
                             "\\[(ERROR|FATAL)] \\S.*[^:\\s]\\s*$|\\berror( TS\\d+)?:|\\.go:\\d+:|ERR_PNPM",
-                            "^npm (error|ERR!) (?!code|errno|syscall|path|\\s)",
+                            "^npm (error|ERR!) (?!code|errno|syscall|path|command|\\s)",
                             "^ERROR: |^Error: (building|creating build) |^error |^\\s*╰─▶ |^> \\w.* (failed|not) |^make.*\\*\\*\\* ")
                     .map(Pattern::compile)
                     .toList();
@@ -99,7 +104,8 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
             return output;
         }
         final List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
-        final boolean isOffline = OFFLINE.matcher(output).find();
+        final boolean isOffline =
+                OFFLINE.matcher(output).find() && !SCRIPT_FAILURE.matcher(output).find();
         throw new BuildFailure(
                 "%s %s: %s (its output is in %s)"
                         .formatted(

@@ -51,7 +51,20 @@ final class NpmRegistry implements AutoCloseable {
 
     void publish(final String name, final String version, final Map<String, String> dependencies)
             throws IOException, NoSuchAlgorithmException {
-        final ObjectNode manifest = Json.object().put("name", name).put("version", version);
+        publish(name, version, dependencies, "{}");
+    }
+
+    /** {@code fields} is a JSON object with further fields of the manifest, in single quotes. */
+    void publish(
+            final String name,
+            final String version,
+            final Map<String, String> dependencies,
+            final String fields)
+            throws IOException, NoSuchAlgorithmException {
+        final ObjectNode manifest =
+                Json.objectOf(fields.replace('\'', '"').getBytes(StandardCharsets.UTF_8))
+                        .put("name", name)
+                        .put("version", version);
         final StringBuilder code = new StringBuilder("module.exports = '" + name + version + "'");
         final ObjectNode needed = manifest.putObject("dependencies");
         dependencies.forEach(needed::put);

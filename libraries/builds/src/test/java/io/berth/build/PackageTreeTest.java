@@ -47,7 +47,12 @@ class PackageTreeTest {
         needs.put(project, link(project.resolve("node_modules"), 0, random));
 
         final Map<String, Path> files =
-                PackageTree.of(project, needs.get(project).keySet(), root, NpmIgnore.of(null));
+                PackageTree.of(
+                        project,
+                        needs.get(project).keySet(),
+                        root,
+                        NpmIgnore.of(null),
+                        new NodePlatform("x64"));
 
         final Map<String, Path> places = new HashMap<>(Map.of("", project));
         files.forEach(

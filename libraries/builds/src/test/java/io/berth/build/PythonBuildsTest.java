@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +134,41 @@ class PythonBuildsTest {
         final BuildFailure failure = assertThrows(BuildFailure.class, job::run);
         assertTrue(failure.getMessage().contains("native"), failure::getMessage);
         assertFalse(job.isDispensable(failure, false));
+    }
+
+    @Test
+    void shouldReplaceAnEarlierInstallationAndIgnoreThatOfALayer() throws Exception {
+        project.offer("uv").architecture = RuntimeLabels.X86;
+        project.layerFiles = Set.of("python/native-0.9.dist-info/METADATA");
+        project.write("requirements.txt", "native==1.0");
+        project.write("native/__init__.py", "print('old')");
+        project.write("native/gone.py", "");
+        project.write(
+                "native-0.9.dist-info/RECORD",
+                "native/__init__.py,sha256=a,1\r\nnative/gone.py,,\r\n");
+
+        final Archive archive = project.build(project.request(".", "python3.12", "app.py"));
+
+        assertEquals("cp312-cp312-manylinux2014_x86_64", nativeOf(archive, ""));
+        assertEquals(
+                List.of(),
+                archive.names().stream().filter(name -> name.matches(".*(gone|0\\.9).*")).toList());
+    }
+
+    @Test
+    void shouldWarnOfALockThatIsOlderThanItsProject() throws Exception {
+        project.offer("uv");
+        final BuildRequest request = writeMember("{index = 'own'}", true);
+        project.build(request);
+        assertFalse(project.said.toString().contains("warning"), project.said::toString);
+
+        final Path manifest = project.root.resolve("api/pyproject.toml");
+        Files.writeString(
+                manifest,
+                Files.readString(manifest)
+                        .replace("dependencies = [", "dependencies = ['added', "));
+        project.build(request);
+        assertHas(project.said.toString(), "run 'uv lock'");
     }
 
     /** Serves a public and a private index that both have "billing", and returns the latter. */

@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,10 +55,16 @@ class RecipesTest {
             textBlock =
                     """
                     nodejs22.x | app.js    | app.js & package.json={"devDependencies":{"a":"1"}}                          | none
-                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & node_modules/a/index.js   | none
+                    nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & node_modules/a/index.js   | npm, ALWAYS
                     nodejs22.x | app.js    | app.js & package.json={broken                                                | none
-                    nodejs22.x | app.js    | app.js=require('own') & package.json={"dependencies":{"a":"1"}} & node_modules/own/index.js | none
-                    nodejs22.x | app.js    | app.js & app.ts                                                              | none
+                    nodejs22.x | app.js    | app.js=require('own') & package.json={"dependencies":{"a":"1"}} & node_modules/own/index.js | npm, ALWAYS
+                    nodejs22.x | app.js    | app.js & app.ts                                                              | esbuild, IF_UNAVAILABLE
+                    nodejs22.x | app.js | app.ts & app.js | none
+                    nodejs22.x | src/app.js | src/app.js & package.json={"scripts":{"build":"x"}} | none
+                    nodejs22.x | dist/app.js | src/app.js & dist/app.js & package.json={"scripts":{"build":"x"}} | npm, ALWAYS
+                    nodejs22.x | lib/app.js | .gitignore=lib & lib/app.js & src/app.js & package.json={"scripts":{"build":"x"}} | npm, IF_UNAVAILABLE
+                    provided | bootstrap | go.mod & main.go=package main\\n//go:embed a.txt & bootstrap=ELF & a.txt | Go, IF_UNAVAILABLE
+                    provided | bootstrap | go.mod & main.go=package main & bootstrap=ELF & a.txt | none
                     nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}}                             | npm, ALWAYS
                     nodejs22.x | app.js    | app.js=require('aws-sdk') & package.json={"dependencies":{"aws-sdk":"2"}}    | npm, ALWAYS
                     nodejs22.x | app.js    | app.js=import b from 'a/b' & package.json={"dependencies":{"a":"1"}}         | npm, IF_IT_STARTS
@@ -65,8 +72,8 @@ class RecipesTest {
                     nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & pnpm-lock.yaml            | pnpm, ALWAYS
                     nodejs22.x | app.js    | app.ts                                                                       | esbuild, NEVER
                     python3.12 | app.py    | app.py & requirements.txt=# nothing\\n--index-url x                          | none
-                    python3.12 | app.py    | app.py & requirements.txt=Py.YAML>1 & py_yaml-6.dist-info/METADATA           | none
-                    python3.12 | app.py    | app.py & requirements.txt=flask & flask/__init__.py                          | none
+                    python3.12 | app.py    | app.py & requirements.txt=Py.YAML>1 & py_yaml-6.dist-info/METADATA           | uv or pip, ALWAYS
+                    python3.12 | app.py    | app.py & requirements.txt=flask & flask/__init__.py                          | uv or pip, ALWAYS
                     python3.12 | app.py    | app.py=import boto3 & requirements.txt=boto3\\nrequests                      | uv or pip, ALWAYS
                     python3.12 | app.py    | app.py=import yaml & more.txt=PyYAML & requirements.txt=-r more.txt          | uv or pip, IF_IT_STARTS
                     python3.12 | app.py    | app.py=def f():\\n  import flask & requirements.txt=flask                    | uv or pip, NEVER
@@ -97,13 +104,69 @@ class RecipesTest {
     }
 
     @Test
-    void shouldInstallNothingThatALayerHas() throws IOException {
-        write("requirements.txt=flask & package.json={\"dependencies\":{\"a\":\"1\"}}");
+    void shouldInstallWhatALayerHasTooButDeployWithoutIt() throws IOException {
+        write(
+                "app.py=import flask & app.js=require('a') & requirements.txt=flask & package.json={\"dependencies\":{\"a\":\"1\"}}");
         project.layerFiles =
                 Set.of("python/Flask-3.dist-info/METADATA", "nodejs/node_modules/a/package.json");
 
-        assertEquals("none", choiceFor(project.request("fn", "python3.12", "app.py")));
-        assertEquals("none", choiceFor(project.request("fn", "nodejs20.x", "app.js")));
+        assertEquals("uv or pip, ALWAYS", choiceFor(project.request("fn", "python3.12", "app.py")));
+        assertEquals("npm, ALWAYS", choiceFor(project.request("fn", "nodejs20.x", "app.js")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1|1.0.0|''",
+                "1|1.0.1|node_modules/a has 1.0.1, but LOCK has 1.0.0",
+                "2|1.0.0|LOCK lists other dependencies than package.json"
+            })
+    void shouldSayWhereInstalledPackagesDifferFromTheLock(
+            final String listed, final String installed, final String need) throws IOException {
+        project.write("package.json", "{\"dependencies\": {\"a\": \"%s\"}}".formatted(listed));
+        project.write("node_modules/a/package.json", "{\"version\": \"%s\"}".formatted(installed));
+        final BuildRequest request = project.request(".", "nodejs20.x", "app.js");
+        assertTrue(project.job(request).orElseThrow().need().startsWith("Berth cannot tell"));
+        final Path lock =
+                project.write(
+                        "package-lock.json",
+                        """
+                {"packages": {"": {"dependencies": {"a": "1"}}, "node_modules/a": {"version": "1.0.0"},
+                  "node_modules/tool": {"version": "1.0.0", "dev": true}, "node_modules/mac": {"version": "1.0.0", "os": ["darwin"]}}}""");
+
+        final Builder.Job job = project.job(request).orElseThrow();
+        assertEquals(need.replace("LOCK", lock.toString()), job.need());
+        assertEquals(" from " + lock, job.origin());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lib.js, own, true",
+        "app.js, tool, true",
+        "lint.config.js, tool, false",
+        "app.js, aws-sdk, false"
+    })
+    void shouldNotLoseAPackageThatOnlyTheProjectsDirectoryHas(
+            final String file, final String name, final boolean isKept) throws IOException {
+        project.offer("npm").write("app.js", "");
+        project.write(
+                "package.json",
+                "{\"dependencies\": {\"a\": \"1\"}, \"devDependencies\": {\"tool\": \"1\", \"aws-sdk\": \"2\"}}");
+        project.write("node_modules/" + name + "/index.js", "");
+        project.write(file, "require('" + name + "')");
+        final Builder.Job job =
+                project.job(project.request(".", "nodejs20.x", "app.js")).orElseThrow();
+
+        if (isKept) {
+            final BuildFailure failure = assertThrows(BuildFailure.class, job::check);
+            assertTrue(
+                    failure.getMessage().contains("would lose the package " + name),
+                    failure::getMessage);
+            assertTrue(job.isDispensable(failure, false));
+        } else {
+            assertDoesNotThrow(job::check);
+        }
     }
 
     @Test

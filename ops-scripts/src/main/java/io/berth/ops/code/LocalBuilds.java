@@ -83,34 +83,44 @@ public final class LocalBuilds {
         }
         final Builder.Job job = found.get();
         if (options.isOff()) {
-            warnings.add(job.need() + ": if the code needs the build, omit --no-build");
+            if (!job.need().isEmpty()) {
+                warnings.add(job.need() + ": if the code needs the build, omit --no-build");
+            }
             return Outcome.UNBUILT;
         }
         job.warning().ifPresent(warnings::add);
         try {
             if (!mayRun && job.cached().isEmpty()) {
                 job.check();
-                states.putIfAbsent(job.title(), "will be built");
+                states.putIfAbsent(job.title(), "will be built" + job.origin());
                 return Outcome.PENDING;
             }
             final Archive archive = job.run();
             states.merge(
                     job.title(),
-                    job.hasRun() ? "built" : "unchanged",
-                    (first, second) -> first.equals("built") ? first : second);
+                    job.hasRun() ? "built" + job.origin() : "unchanged",
+                    (first, second) -> first.startsWith("built") ? first : second);
             return new Outcome(archive, false);
         } catch (final BadCode failure) {
             progress.clear();
             if (job.isDispensable(failure, isStartChecked)) {
                 states.put(job.title(), "skipped");
-                warnings.add(
-                        "%s, and %s; the files are deployed as they are"
-                                .formatted(job.need(), failure.getMessage()));
+                warnOfSkipping(job.need(), failure);
                 return Outcome.UNBUILT;
             }
             states.put(job.title(), mayRun ? "failed" : "cannot be built");
             showOutputOf(failure);
             throw failure;
+        }
+    }
+
+    /** Files that lack nothing deploy offline without a warning. */
+    private void warnOfSkipping(final String need, final BadCode failure) {
+        if (!need.isEmpty() || !(failure instanceof BuildFailure known && known.isUnavailable())) {
+            warnings.add(
+                    (need.isEmpty() ? "" : need + ", and ")
+                            + failure.getMessage()
+                            + "; the files are deployed as they are");
         }
     }
 
