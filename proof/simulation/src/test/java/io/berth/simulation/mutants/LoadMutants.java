@@ -220,7 +220,7 @@ final class LoadMutants {
                             "level.isAtLeast(FeatureLevel.FEWER_STARTS)",
                             "false",
                             "starts while other starts",
-                            judged("cold functions together")),
+                            judged("starts that wait for their code")),
                     ofHeart(
                             "rejects a call that lacks only a start slot",
                             "59",
