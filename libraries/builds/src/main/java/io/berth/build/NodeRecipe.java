@@ -15,6 +15,10 @@ final class NodeRecipe extends BuildRecipe {
     private static final String SCRIPT = "build";
     private static final String IN_LAYER = "nodejs";
 
+    /** Node's own modules that also exist as packages, which Node never loads by these names. */
+    private static final String BUILT_IN =
+            "assert|buffer|crypto|domain|events|fs|https?|os|path|process|punycode|querystring|stream|string_decoder|url|util|zlib";
+
     private final NodeProject project;
     private final boolean runsScript;
 
@@ -73,6 +77,7 @@ final class NodeRecipe extends BuildRecipe {
                         earlierResult().map(file -> Map.of("handler.js", file)).orElse(Map.of()));
         return Imports.NODE.in(request.path(), request, index).keySet().stream()
                 .filter(name -> !listed.contains(name) && Files.exists(modules.resolve(name)))
+                .filter(name -> !name.matches(BUILT_IN))
                 .filter(
                         name ->
                                 !forDevelopment.contains(name)

@@ -145,7 +145,8 @@ class RecipesTest {
         "lib.js, own, true",
         "app.js, tool, true",
         "lint.config.js, tool, false",
-        "app.js, aws-sdk, false"
+        "app.js, aws-sdk, false",
+        "app.js, util, false"
     })
     void shouldNotLoseAPackageThatOnlyTheProjectsDirectoryHas(
             final String file, final String name, final boolean isKept) throws IOException {
