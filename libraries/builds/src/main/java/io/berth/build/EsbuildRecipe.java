@@ -147,9 +147,8 @@ final class EsbuildRecipe extends BuildRecipe {
     }
 
     private static boolean isOutdatedResult(final Path base, final String name) {
-        return !isTypeScript(name)
+        return name.endsWith("js")
                 && Files.isRegularFile(base.resolve(name.replaceFirst("js$", "ts")))
-                && name.endsWith("js")
                 && SourceTimes.isOutdated(
                         base.resolve(name),
                         base,

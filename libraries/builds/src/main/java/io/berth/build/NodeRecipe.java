@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import io.berth.code.FileTrees;
 import io.berth.templates.SourceTimes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,15 +64,25 @@ final class NodeRecipe extends BuildRecipe {
     /**
      * Returns a package that only the project's own {@code node_modules} has, although the code
      * needs it. Files such as a linter's settings import development packages too, so for those
-     * only the handler's file counts.
+     * only the handler's file counts. Functions may need any package of a layer.
      */
     private Optional<String> unlistedPackage() throws IOException {
         final Path modules = project.directory.resolve(NodeProject.MODULES);
-        if (!Files.isDirectory(modules) || request.isLayer() || fallback() != Fallback.ALWAYS) {
+        if (!Files.isDirectory(modules) || fallback() != Fallback.ALWAYS) {
             return Optional.empty();
         }
         final List<String> listed = PackageTree.neededBy(index.manifestOf(project.directory));
         final List<String> forDevelopment = project.developmentDependencies();
+        if (request.isLayer()) {
+            final String lock = lock().isEmpty() ? "" : SourceIndex.text(lock().get());
+            return packagesIn(modules).stream()
+                    .filter(
+                            name ->
+                                    !listed.contains(name)
+                                            && !forDevelopment.contains(name)
+                                            && !lock.contains(name))
+                    .findFirst();
+        }
         final Map<String, Boolean> ofHandler =
                 Imports.NODE.in(
                         earlierResult().map(file -> Map.of("handler.js", file)).orElse(Map.of()));
@@ -85,6 +96,21 @@ final class NodeRecipe extends BuildRecipe {
                                                 && !Imports.NODE.isInLambda(name))
                 .sorted()
                 .findFirst();
+    }
+
+    private static List<String> packagesIn(final Path modules) throws IOException {
+        final List<Path> found = new ArrayList<>();
+        for (final Path child : FileTrees.list(modules)) {
+            found.addAll(
+                    child.getFileName().toString().startsWith("@")
+                            ? FileTrees.list(child)
+                            : List.of(child));
+        }
+        return found.stream()
+                .map(one -> modules.relativize(one).toString())
+                .filter(name -> !name.startsWith("."))
+                .sorted()
+                .toList();
     }
 
     /** SAM moves the files of a layer with a build method to where the runtime looks. */
@@ -110,7 +136,7 @@ final class NodeRecipe extends BuildRecipe {
         final Optional<String> unlisted = unlistedPackage();
         if (unlisted.isPresent()) {
             throw new BuildFailure(
-                    "an installation would lose the package %s, which the code imports: add it to the dependencies"
+                    "an installation would lose the package %s from node_modules: add it to the dependencies"
                             .formatted(unlisted.get()));
         }
         if (runsScript || !project.dependencies().isEmpty()) {

@@ -171,6 +171,23 @@ class RecipesTest {
     }
 
     @Test
+    void shouldNotLoseAPackageThatWasCopiedIntoALayer() throws IOException {
+        project.offer("npm").write("nodejs/package.json", "{\"dependencies\": {\"a\": \"1\"}}");
+        project.write("nodejs/package-lock.json", "{\"packages\": {\"node_modules/leaf\": {}}}");
+        for (final String name : List.of("a", "leaf", ".bin")) {
+            project.write("nodejs/node_modules/" + name + "/index.js", "");
+        }
+        final BuildRequest layer = project.request(".", "nodejs20.x", null);
+        assertDoesNotThrow(project.job(layer).orElseThrow()::check);
+
+        project.write("nodejs/node_modules/@acme/own/index.js", "");
+        final Builder.Job job = project.job(layer).orElseThrow();
+        final BuildFailure failure = assertThrows(BuildFailure.class, job::check);
+        assertTrue(failure.getMessage().contains("@acme/own"), failure::getMessage);
+        assertTrue(job.isDispensable(failure, false));
+    }
+
+    @Test
     void shouldNotInsistOnPackagesThatALayerOfTheClusterMayHave() throws IOException {
         write("requirements.txt=flask & app.py=def f():\\n  import flask");
         project.hasUnknownLayers = true;
