@@ -49,6 +49,8 @@ final class Qemu implements Monitor {
     private static final String DONE = "\"attached\"";
     private static final Pattern ERROR = Pattern.compile("\"desc\": \"(.*)\"");
     private static final Pattern BOGOMIPS = Pattern.compile("bogomips\\s*: (\\d+\\.\\d+)");
+    private static final int GROUP_ACCESS = 0b110_000;
+    private static final int OTHERS_ACCESS = 0b110;
     private static final int MAX_ANSWER_CHARS = 64 << 10;
 
     private final String program = Programs.require("qemu-system-x86_64", "qemu-system-x86");
@@ -73,7 +75,23 @@ final class Qemu implements Monitor {
                                     + KVM
                                     + ": enable virtualization, or use a host with KVM");
         }
+        if (GuestUser.WORKER_IS_ROOT) {
+            checkGroupOf(KVM);
+        }
         return new Qemu(KVM);
+    }
+
+    /** A root worker runs QEMU as another user, which has only the device's group. */
+    static void checkGroupOf(final Path device) throws IOException {
+        final int mode = (int) Files.getAttribute(device, "unix:mode");
+        final boolean isForGroup =
+                (mode & GROUP_ACCESS) == GROUP_ACCESS
+                        && (int) Files.getAttribute(device, "unix:gid") != 0;
+        if (!isForGroup && (mode & OTHERS_ACCESS) != OTHERS_ACCESS) {
+            throw new IOException(
+                    "only the owner of %s can open it, and QEMU runs as another user: run 'chgrp kvm %1$s; chmod 660 %1$s', as udev does"
+                            .formatted(device));
+        }
     }
 
     @Override

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -47,7 +49,7 @@ class MicroVmGuestTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kvm", "emulation"})
-    void shouldNotFallBack(final String accelerator) {
+    void shouldNotFallBack(final String accelerator) throws IOException {
         final IsolationSettings settings =
                 Scripts.settings(
                         Map.of(
@@ -64,10 +66,31 @@ class MicroVmGuestTest {
                                 () -> Launchers.open(settings, directory, line -> {}))
                         .getMessage();
 
-        final boolean lacksKvm = accelerator.equals("kvm") && !Files.isWritable(Qemu.KVM);
+        final boolean lacksKvm =
+                accelerator.equals("kvm")
+                        && (!Files.isWritable(Qemu.KVM)
+                                || GuestUser.WORKER_IS_ROOT && isOnlyForRoot(Qemu.KVM));
         assertTrue(said.startsWith("berth.worker.isolation=microvm does not work here: "), said);
         assertTrue(said.contains(lacksKvm ? "/dev/kvm" : "build-guest --dir " + directory), said);
         assertEquals(List.of(), KernelFiles.list(directory));
+    }
+
+    private static boolean isOnlyForRoot(final Path device) throws IOException {
+        return Files.getAttribute(device, "unix:gid").equals(0)
+                && !Files.getPosixFilePermissions(device)
+                        .contains(PosixFilePermission.OTHERS_WRITE);
+    }
+
+    @Test
+    void shouldRefuseADeviceThatOnlyItsOwnerCanOpen() throws IOException {
+        final Path device = Files.createFile(directory.resolve("kvm"));
+        Files.setPosixFilePermissions(device, PosixFilePermissions.fromString("rw-r--r--"));
+        final IOException refusal =
+                assertThrows(IOException.class, () -> Qemu.checkGroupOf(device));
+        assertTrue(refusal.getMessage().contains("chmod 660"), refusal::getMessage);
+
+        Files.setPosixFilePermissions(device, PosixFilePermissions.fromString("rw-rw-rw-"));
+        Qemu.checkGroupOf(device);
     }
 
     @Test
