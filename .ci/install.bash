@@ -7,7 +7,7 @@ declare -A package_of=(
   ['/usr/bin/python3']=python3 [node]=nodejs [npm]=npm [ruby]=ruby [mke2fs]=e2fsprogs [curl]=curl [xz]=xz-utils
   ['/usr/bin/aws']=awscli [haproxy]=haproxy [nginx]=nginx-light [wrk]=wrk [chromium]=chromium [tmux]=tmux
   [black]=black [flake8]=flake8 [mypy]=mypy [shfmt]=shfmt [shellcheck]=shellcheck [adduser]=adduser [git]=git [pgrep]=procps
-  [cargo]=cargo [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip
+  [cargo]=cargo [jq]=jq [make]=make [mvn]=maven ['/usr/bin/pip3']=python3-pip [pipenv]=pipenv
   [buildah]=buildah [skopeo]=skopeo [umoci]=umoci ['docker-registry']=docker-registry [htpasswd]=apache2-utils [openssl]=openssl
   ['qemu-system-x86_64']=qemu-system-x86 ['mkfs.erofs']=erofs-utils [mmdebstrap]=mmdebstrap
 )
@@ -38,6 +38,15 @@ if ! command -v uv >/dev/null || ! command -v go >/dev/null || ! command -v grad
   mkdir -p "$builders/tools"
   ln -sf "$builders"/bin/{uv,go,gradle} "$builders/tools"
   PATH=$PATH:$builders/tools
+fi
+
+# Debian's Poetry cannot export a lock.
+if ! command -v poetry >/dev/null; then
+  poetry=${XDG_CACHE_HOME:-$HOME/.cache}/berth-ci/poetry-2.5.1
+  [[ -x $poetry/bin/poetry ]] || micromamba create --quiet --yes --prefix "$poetry" --channel conda-forge poetry=2.5.1 poetry-plugin-export=1.10.0
+  mkdir -p "$poetry/tools"
+  ln -sf "$poetry/bin/poetry" "$poetry/tools"
+  PATH=$PATH:$poetry/tools
 fi
 
 npm ci --no-audit --no-fund
