@@ -29,6 +29,7 @@ final class BuildCache {
     static final int MAX_WORKSPACES = 30;
     private static final long MAX_IMAGE_BYTES = 2 * StoredImage.MAX_BYTES;
 
+    private static final String WARNINGS = ".txt";
     private static final Duration KEPT = Duration.ofDays(30);
 
     /** Another command may still use what is this new. */
@@ -36,9 +37,9 @@ final class BuildCache {
 
     /** The user may have named a directory that has other files too. */
     private static final Pattern OWN_NAME =
-            Pattern.compile("[0-9a-f]{16,}(\\.zip|\\.tar|\\.partial)?");
+            Pattern.compile("[0-9a-f]{16,}(\\.(zip|tar|txt|partial))?");
 
-    private final Path directory;
+    final Path directory;
 
     BuildCache(final Path directory) {
         this.directory = directory;
@@ -46,21 +47,29 @@ final class BuildCache {
 
     /** Returns a stored result. A damaged one, as after a power loss, counts as missing. */
     Optional<Archive> find(final String key) {
-        final Path file = fileOf(key);
+        final Path file = fileOf(key, ".zip");
         try {
             final Archive archive = Archive.of(file);
             touch(file);
+            touch(fileOf(key, WARNINGS));
             return Optional.of(archive);
         } catch (final IOException | BadCode missing) {
             return Optional.empty();
         }
     }
 
-    Archive store(final String key, final Product product) throws IOException {
-        final Path file = fileOf(key);
+    /** Returns the warnings of the build that has made a stored result. */
+    List<String> warningsOf(final String key) throws IOException {
+        return SourceIndex.text(fileOf(key, WARNINGS)).lines().distinct().toList();
+    }
+
+    Archive store(final String key, final Product product, final List<String> warnings)
+            throws IOException {
+        final Path file = fileOf(key, ".zip");
         final Path partial = Files.createTempFile(part("results"), key, ".partial");
         try {
             final Archive archive = product.pack(partial);
+            Files.write(fileOf(key, WARNINGS), warnings);
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
             return archive.movedTo(file);
         } finally {
@@ -68,8 +77,8 @@ final class BuildCache {
         }
     }
 
-    private Path fileOf(final String key) {
-        return directory.resolve("results").resolve(key + ".zip");
+    private Path fileOf(final String key, final String ending) {
+        return directory.resolve("results").resolve(key + ending);
     }
 
     Optional<ResolvedImage> findImage(final String key, final String architecture) {
@@ -126,21 +135,18 @@ final class BuildCache {
 
     private void trim(final String name, final long limit, final ToLongFunction<Path> size)
             throws IOException {
-        record Entry(Path path, Instant used) {}
+        record Entry(Path path, long usedMs) {}
         final List<Entry> newestFirst =
                 FileTrees.list(directory.resolve(name)).stream()
                         .filter(one -> OWN_NAME.matcher(one.getFileName().toString()).matches())
-                        .map(
-                                one ->
-                                        new Entry(
-                                                one,
-                                                Instant.ofEpochMilli(one.toFile().lastModified())))
-                        .sorted(Comparator.comparing(Entry::used).reversed())
+                        .map(one -> new Entry(one, one.toFile().lastModified()))
+                        .sorted(Comparator.comparing(Entry::usedMs).reversed())
                         .toList();
         long total = 0;
         for (final Entry entry : newestFirst) {
             total += size.applyAsLong(entry.path());
-            if (entry.used().plus(total > limit ? IN_USE : KEPT).isBefore(Instant.now())) {
+            final Instant used = Instant.ofEpochMilli(entry.usedMs());
+            if (used.plus(total > limit ? IN_USE : KEPT).isBefore(Instant.now())) {
                 if (Files.isDirectory(entry.path())) {
                     BuildWorkspace.forgetSteps(entry.path());
                 }

@@ -8,6 +8,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,12 @@ final class BuildWorkspace implements AutoCloseable {
     static final String COPY = "copy";
 
     private static final String DONE = ".done";
+    private static final String WARNINGS = ".warnings";
 
     final Tools tools;
+
+    /** What the user should know whenever the result is deployed. */
+    final List<String> warnings = new ArrayList<>();
 
     private final Path directory;
     private final Path tree;
@@ -46,7 +51,7 @@ final class BuildWorkspace implements AutoCloseable {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE);
         if (lock.tryLock() == null) {
-            tools.progress().announce("waiting for another build of the same directory");
+            tools.say("waiting for another build of the same directory");
             lock.lock();
         }
     }
@@ -143,11 +148,15 @@ final class BuildWorkspace implements AutoCloseable {
 
     /** Does work unless its last complete run had the same key. */
     void once(final String name, final String key, final Work work) throws IOException {
-        if (!isDone(name, key)) {
-            Files.deleteIfExists(own(name + DONE));
-            work.run();
-            Files.writeString(own(name + DONE), key);
+        if (isDone(name, key)) {
+            warnings.addAll(SourceIndex.text(own(name + WARNINGS)).lines().toList());
+            return;
         }
+        final int earlier = warnings.size();
+        Files.deleteIfExists(own(name + DONE));
+        work.run();
+        Files.write(own(name + WARNINGS), warnings.subList(earlier, warnings.size()));
+        Files.writeString(own(name + DONE), key);
     }
 
     /** Does work that changes the copy, unless a build that shares the copy has done it. */
@@ -168,6 +177,22 @@ final class BuildWorkspace implements AutoCloseable {
                 command,
                 log(),
                 text -> text.replace(tree.toString(), ""));
+    }
+
+    /** Runs a line of the shell. */
+    void runLine(final Path where, final Map<String, String> variables, final String line)
+            throws IOException {
+        run(where, variables, List.of("/bin/sh", "-c", line));
+    }
+
+    /** Runs a line of the shell whose failure does not end the build. */
+    boolean succeeds(final Path where, final String line) throws IOException {
+        try {
+            runLine(where, Map.of(), line);
+            return true;
+        } catch (final BuildFailure failure) {
+            return false;
+        }
     }
 
     Path log() {

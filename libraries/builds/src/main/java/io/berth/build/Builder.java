@@ -5,12 +5,15 @@ import io.berth.code.BadCode;
 import io.berth.code.RuntimeLabels;
 import io.berth.errors.Errors;
 import io.berth.storage.Sha256;
+import io.berth.templates.BuildSettings;
+import io.berth.templates.BuildStep;
 import io.berth.templates.CodeSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +31,7 @@ import java.util.UUID;
  */
 public final class Builder {
     /** A change of any recipe's result needs a new number, so that old results are not used. */
-    static final int FORMAT = 4;
+    static final int FORMAT = 5;
 
     private static final int WORKSPACE_DIGITS = 16;
 
@@ -58,10 +61,25 @@ public final class Builder {
             final Map<String, String> environment,
             final BuildProgress progress,
             final boolean isForced) {
-        cache = new BuildCache(cacheDirectory);
-        index = new SourceIndex(cacheDirectory.toAbsolutePath().normalize());
+        cache = new BuildCache(cacheDirectory.toAbsolutePath().normalize());
+        index = new SourceIndex(cache.directory);
         tools = new Tools(environment, progress);
         this.isForced = isForced;
+    }
+
+    /** Makes the code be built even if the result of the user's own build is newer. */
+    public void ignoreOwnResults() {
+        index.keepsOwnResults = false;
+    }
+
+    /** Returns the results of the user's own builds that are deployed in place of a build. */
+    public List<String> ownResults() {
+        return index.ownResults.stream().map(Builder::shown).toList();
+    }
+
+    /** Returns the step that precedes all other builds, which read {@code sources}. */
+    public StepBuild jobFor(final BuildStep step, final List<Path> sources) throws IOException {
+        return new StepBuild(step, sources, cache, tools, isForced);
     }
 
     /** Returns the build that the code needs, or nothing if it is ready. It runs no program. */
@@ -96,33 +114,13 @@ public final class Builder {
         return images.get(key);
     }
 
-    /** Returns a warning if the code's list of packages cannot be read, and so causes no build. */
+    /** Returns a warning if the code has a list of packages that no build installs. */
     public Optional<String> warningOf(final BuildRequest request) throws IOException {
-        return index.remembered(
-                        () -> malformedManifestOf(request),
-                        "malformed",
-                        request.path(),
-                        request.runtime())
-                .map(
-                        file ->
-                                file
-                                        + " has a syntax error, so its packages are not installed: correct it");
-    }
-
-    private Optional<Path> malformedManifestOf(final BuildRequest request) throws IOException {
-        final Path node = request.path().resolve(NodeProject.MANIFEST);
-        if (request.runtime().matches("(node.*)?")
-                && Files.isReadable(node)
-                && index.manifestOf(request.path()).isEmpty()
-                && SourceIndex.text(node).contains("dependencies")) {
-            return Optional.of(node);
-        }
-        final Path python = request.path().resolve(Requirements.PROJECT_FILE);
-        return request.runtime().matches("(python.*)?")
-                        && Files.isReadable(python)
-                        && Requirements.in(request.path(), "requirements.txt").isEmpty()
-                ? Optional.of(python)
-                : Optional.empty();
+        final SourceIndex.Lookup<Optional<String>> search =
+                () -> Recipes.ignoredListOf(request, index);
+        return request.settings() == BuildSettings.NONE
+                ? Optional.empty()
+                : index.remembered(search, "ignored", request.path(), request.runtime());
     }
 
     /** The build of one function or layer, which others may share. */
@@ -142,7 +140,11 @@ public final class Builder {
 
         /** Returns a text such as {@code " from src/uv.lock"}, which is empty without a lock. */
         public String origin() {
-            return recipe.lock().map(lock -> " from " + shown(lock)).orElse("");
+            final boolean isUnused = String.join("", build.warnings).contains(PythonExport.UNUSED);
+            return recipe.lock()
+                    .filter(any -> !isUnused)
+                    .map(lock -> " from " + shown(lock))
+                    .orElse("");
         }
 
         /** Returns what the files lack without the build, as a sentence, or an empty text. */
@@ -178,9 +180,11 @@ public final class Builder {
             return build.hasRun;
         }
 
-        /** Returns what the user should know although the build can run. */
-        public Optional<String> warning() throws IOException {
-            return recipe.warning(tools);
+        /** Returns what the user should know although the build can run, or has run. */
+        public List<String> warnings() throws IOException {
+            final List<String> all = new ArrayList<>(build.warnings);
+            recipe.warning(tools).ifPresent(all::add);
+            return all;
         }
 
         /** Throws {@link BuildFailure} if a tool is missing. It runs no program. */
@@ -218,6 +222,7 @@ public final class Builder {
         private String distinction = "";
         private String key;
         private Archive result;
+        private List<String> warnings = List.of();
         private BadCode failure;
         private boolean hasRun;
 
@@ -253,16 +258,11 @@ public final class Builder {
 
         Optional<Archive> cached() throws IOException {
             if (key == null) {
-                key =
-                        digestOf(
-                                settings
-                                        + index.remembered(
-                                                () ->
-                                                        index.digestOf(
-                                                                recipe.directory(), inputs.files()),
-                                                "digest",
-                                                inputs().name()));
+                final SourceIndex.Lookup<String> digest =
+                        () -> index.digestOf(recipe.directory(), inputs.files());
+                key = digestOf(settings + index.remembered(digest, "digest", inputs().name()));
                 result = isForced ? null : cache.find(key).orElse(null);
+                warnings = result == null ? warnings : cache.warningsOf(key);
             }
             return Optional.ofNullable(result);
         }
@@ -287,17 +287,14 @@ public final class Builder {
         /** A file that was saved since it was read must not be stored under its old digest. */
         private void copyTo(final BuildWorkspace workspace) throws IOException {
             workspace.copy(!recipe.readsPackages());
-            copies.put(
-                    inputs.name(),
-                    new SourceIndex(null)
-                            .digestOf(
-                                    workspace.copyOf(recipe.directory()),
-                                    inputs.files().stream().map(workspace::copyOf).toList()));
+            final Path base = workspace.copyOf(recipe.directory());
+            final List<Path> files = inputs.files().stream().map(workspace::copyOf).toList();
+            copies.put(inputs.name(), new SourceIndex(null).digestOf(base, files));
         }
 
         private void build() throws IOException {
             final long startNs = System.nanoTime();
-            tools.progress().announce("building " + title());
+            tools.say("building " + title());
             if (!isTrimmed) {
                 cache.trim();
                 isTrimmed = true;
@@ -312,10 +309,11 @@ public final class Builder {
                 workspace.use(inputs.files());
                 workspace.once(BuildWorkspace.COPY, inputs.name(), () -> copyTo(workspace));
                 key = digestOf(settings + copies.get(inputs.name()));
-                result = cache.store(key, recipe.run(workspace));
+                result = cache.store(key, recipe.run(workspace), workspace.warnings);
+                warnings = cache.warningsOf(key);
             }
             hasRun = true;
-            tools.progress().announce(builtLine(title(), startNs));
+            tools.say(builtLine(title(), startNs));
         }
     }
 

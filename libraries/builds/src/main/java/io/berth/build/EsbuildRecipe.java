@@ -2,6 +2,7 @@ package io.berth.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.FileTrees;
+import io.berth.json.Json;
 import io.berth.templates.BuildSettings;
 import io.berth.templates.SourceTimes;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,15 +30,12 @@ final class EsbuildRecipe extends BuildRecipe {
             "--banner:js=globalThis.require ??= (await import('node:module')).createRequire(import.meta.url);";
 
     private static final String NAME = "esbuild";
+    private static final String GRAPH = "imports.json";
+    private static final String LOCAL = "(workspace|file|link):.*";
     private static final List<String> TYPESCRIPT = List.of(".ts", ".mts", ".cts", ".tsx");
     private static final List<String> JAVASCRIPT = List.of(".js", ".mjs", ".cjs", ".jsx");
     private static final List<String> USUAL_FILES =
-            Stream.of("", "src/")
-                    .flatMap(
-                            folder ->
-                                    Stream.of("index", "app", "handler", "main", "lambda")
-                                            .map(folder::concat))
-                    .toList();
+            List.of("index", "app", "handler", "main", "lambda");
 
     private final Path base;
     private final List<String> entries;
@@ -75,14 +74,14 @@ final class EsbuildRecipe extends BuildRecipe {
             return Optional.empty();
         }
         final boolean isAskedFor = request.settings().method().equals(BuildSettings.ESBUILD);
-        final Optional<String> own = sourceOfHandler(request);
+        final Optional<String> own = sourceOfHandler(request, index);
         if (!isAskedFor && own.filter(EsbuildRecipe::isTypeScript).isEmpty()) {
             return Optional.empty();
         }
         final BuildSettings.Bundling bundling = request.settings().bundling();
         final List<String> listed =
                 index.remembered(
-                        () -> entriesOf(path, bundling, isAskedFor),
+                        () -> entriesOf(path, bundling, isAskedFor, index),
                         "entries",
                         path,
                         bundling.entryPoints(),
@@ -90,7 +89,7 @@ final class EsbuildRecipe extends BuildRecipe {
         // The list of a Serverless file has all handlers, and some may come from layers.
         for (final String written :
                 bundling.keepsPaths() ? List.<String>of() : bundling.entryPoints()) {
-            if (sourceOf(path, written, isAskedFor).isEmpty()) {
+            if (sourceOf(path, written, isAskedFor, index).isEmpty()) {
                 if (request.handlerFiles().stream()
                         .anyMatch(name -> Files.exists(path.resolve(name)))) {
                     // The directory is the result of the user's own build.
@@ -108,20 +107,25 @@ final class EsbuildRecipe extends BuildRecipe {
     }
 
     private static List<String> entriesOf(
-            final Path base, final BuildSettings.Bundling bundling, final boolean isAskedFor) {
+            final Path base,
+            final BuildSettings.Bundling bundling,
+            final boolean isAskedFor,
+            final SourceIndex index) {
         return bundling.entryPoints().stream()
-                .flatMap(written -> sourceOf(base, written, isAskedFor).stream())
+                .flatMap(written -> sourceOf(base, written, isAskedFor, index).stream())
                 .filter(file -> isAskedFor || isTypeScript(file))
                 .toList();
     }
 
-    private static Optional<String> sourceOfHandler(final BuildRequest request) {
+    private static Optional<String> sourceOfHandler(
+            final BuildRequest request, final SourceIndex index) {
         final boolean prefersTypeScript = request.settings().method().equals(BuildSettings.ESBUILD);
         final Stream<String> stems =
                 request.handler().isEmpty()
-                        ? USUAL_FILES.stream()
+                        ? Stream.of("", "src/").flatMap(up -> USUAL_FILES.stream().map(up::concat))
                         : Stream.of(request.handler().replaceFirst("\\.[^./]*$", ""));
-        return stems.flatMap(stem -> sourceOf(request.path(), stem, prefersTypeScript).stream())
+        return stems.flatMap(
+                        stem -> sourceOf(request.path(), stem, prefersTypeScript, index).stream())
                 .findFirst();
     }
 
@@ -130,31 +134,29 @@ final class EsbuildRecipe extends BuildRecipe {
      * if no TypeScript is newer.
      */
     private static Optional<String> sourceOf(
-            final Path base, final String written, final boolean prefersTypeScript) {
+            final Path base,
+            final String written,
+            final boolean prefersTypeScript,
+            final SourceIndex index) {
         final String stem = written.replaceFirst("^\\./", "");
-        final List<String> endings =
-                Stream.of(
-                                List.of(""),
-                                prefersTypeScript ? TYPESCRIPT : JAVASCRIPT,
-                                prefersTypeScript ? JAVASCRIPT : TYPESCRIPT)
-                        .flatMap(List::stream)
-                        .toList();
+        final List<String> endings = new ArrayList<>(List.of(""));
+        endings.addAll(prefersTypeScript ? TYPESCRIPT : JAVASCRIPT);
+        endings.addAll(prefersTypeScript ? JAVASCRIPT : TYPESCRIPT);
         return Stream.of(stem, stem + "/index")
                 .flatMap(name -> endings.stream().map(name::concat))
                 .filter(name -> isScript(name) && Files.isRegularFile(base.resolve(name)))
-                .filter(name -> !isOutdatedResult(base, name))
+                .filter(name -> !isOutdatedResult(base, name, index))
                 .findFirst();
     }
 
-    private static boolean isOutdatedResult(final Path base, final String name) {
+    private static boolean isOutdatedResult(
+            final Path base, final String name, final SourceIndex index) {
+        final Path result = base.resolve(name);
+        final Predicate<Path> isSource =
+                file -> isTypeScript(file.toString()) && !file.toString().endsWith(".d.ts");
         return name.endsWith("js")
                 && Files.isRegularFile(base.resolve(name.replaceFirst("js$", "ts")))
-                && SourceTimes.isOutdated(
-                        base.resolve(name),
-                        base,
-                        file ->
-                                isTypeScript(file.toString())
-                                        && !file.toString().endsWith(".d.ts"));
+                && (SourceTimes.isOutdated(result, base, isSource) || !index.keeps(result));
     }
 
     private static boolean isTypeScript(final String name) {
@@ -235,6 +237,7 @@ final class EsbuildRecipe extends BuildRecipe {
                 flags(),
                 String.valueOf(bundling.packages()),
                 handlerDirectory(),
+                keepsModules(),
                 request.architecture(),
                 NpmIgnore.of(request, base));
     }
@@ -295,11 +298,7 @@ final class EsbuildRecipe extends BuildRecipe {
             final List<String> members = project.typeScriptMembers();
             dependencies.stream()
                     .filter(name -> !members.contains(name))
-                    .filter(
-                            name ->
-                                    !versions.path(name)
-                                            .asText()
-                                            .matches("(workspace|file|link):.*"))
+                    .filter(name -> !versions.path(name).asText().matches(LOCAL))
                     .forEach(names::add);
         }
         return names;
@@ -343,7 +342,34 @@ final class EsbuildRecipe extends BuildRecipe {
                     "typescript", () -> DecoratorMetadata.compile(workspace, project));
             compile(workspace);
         }
+        if (keepsModules()) {
+            compileEachModule(workspace);
+        }
         return collect(workspace);
+    }
+
+    private boolean keepsModules() {
+        return request.settings().options().containsKey(BuildSettings.KEEP_MODULES);
+    }
+
+    /** Replaces the bundles, unless they have resolved an import that Node itself cannot. */
+    private void compileEachModule(final BuildWorkspace workspace) throws IOException {
+        final JsonNode inputs =
+                Json.objectOf(Files.readAllBytes(workspace.own(GRAPH))).path("inputs");
+        final List<String> files = inputs.propertyStream().map(Map.Entry::getKey).toList();
+        if (flags().contains("--format=esm")
+                || files.stream().anyMatch(file -> file.matches("\\.\\./.*|.*\\.[cm][jt]s"))
+                || inputs.findValuesAsText("original").stream()
+                        .anyMatch(path -> !path.startsWith(".") || isTypeScript(path))) {
+            workspace.warnings.add(
+                    "the code has ES modules, path aliases or imports from outside, so Berth bundles it, and __dirname is the handler's directory");
+            return;
+        }
+        final List<String> modules = files.stream().filter(EsbuildRecipe::isScript).toList();
+        final List<String> own = new ArrayList<>(flags());
+        own.removeIf(flag -> flag.matches("--bundle|--external:.*"));
+        own.addAll(List.of("--format=cjs", "--supported:dynamic-import=false"));
+        compile(workspace, modules, own);
     }
 
     private boolean mentionsDevelopmentPackage(final String output, final String complaint)
@@ -353,12 +379,19 @@ final class EsbuildRecipe extends BuildRecipe {
     }
 
     private String compile(final BuildWorkspace workspace) throws IOException {
+        return compile(workspace, entries, flags());
+    }
+
+    private String compile(
+            final BuildWorkspace workspace, final List<String> files, final List<String> flags)
+            throws IOException {
         final Path modules = workspace.copyOf(project.directory).resolve(NodeProject.MODULES);
         final List<String> command =
                 new ArrayList<>(List.of(nativeProgramOf(esbuild(workspace)).toString()));
-        entries.forEach(entry -> command.add("./" + entry));
+        files.forEach(file -> command.add("./" + file));
         command.addAll(List.of("--log-level=warning", "--color=false", "--log-limit=5"));
-        command.addAll(flags());
+        command.add("--metafile=" + workspace.own(GRAPH));
+        command.addAll(flags);
         // Source maps name their sources relative to this, so they have no path of this machine.
         FileTrees.delete(output(workspace));
         command.add("--outdir=" + output(workspace));

@@ -61,7 +61,9 @@ final class GoRecipe extends BuildRecipe {
                 final Path built = request.path().resolve(executable);
                 return isSource(built)
                                 || !Files.isRegularFile(built)
-                                || isElf(built) && isOutdated(built, module.get(), index)
+                                || isElf(built)
+                                        && (isOutdated(built, module.get(), index)
+                                                || !index.keeps(built))
                         ? Optional.of(
                                 new GoRecipe(request, index, executable, program, module.get()))
                         : Optional.empty();
@@ -162,7 +164,7 @@ final class GoRecipe extends BuildRecipe {
 
     @Override
     String need() {
-        return "the executable '%s' is missing or older than its sources".formatted(executable);
+        return "the executable '%s' is missing or may be outdated".formatted(executable);
     }
 
     @Override

@@ -60,7 +60,7 @@ public final class ImageBuild {
             try (BuildWorkspace workspace = new BuildWorkspace(cache.workspace(name), tools)) {
                 final Path scratch = workspace.emptied("image");
                 try {
-                    return build(workspace, scratch, "localhost/berth-build:" + name);
+                    return build(workspace, scratch, "localhost/berth-build:" + name + '-');
                 } finally {
                     FileTrees.discard(scratch);
                 }
@@ -71,26 +71,34 @@ public final class ImageBuild {
     }
 
     private ResolvedImage build(
-            final BuildWorkspace workspace, final Path scratch, final String name)
+            final BuildWorkspace workspace, final Path scratch, final String prefix)
             throws IOException {
         final long startNs = System.nanoTime();
         Files.deleteIfExists(workspace.log());
         final ImageTool tool = ImageTool.working(workspace);
-        tools.progress().announce("building " + title() + " with " + tool);
+        tools.say("building " + title() + " with " + tool);
         final CodeSpec.Dockerfile copy = context.copyTo(scratch);
         // A file that was saved since it was read must not be stored under its old digest.
         final String keyOfCopy = context.digestOf(copy, architecture);
+        // With a constant tag, a builder that does not load its result would leave the old image.
+        final String name = prefix + Builder.workspaceName(keyOfCopy);
         try {
-            tool.run(workspace, source.context(), tool.build(copy, architecture, name, isForced));
+            tool.run(
+                    workspace,
+                    source.context(),
+                    tool.build(copy, architecture, name, isForced, tools));
         } catch (final BuildFailure failure) {
             throw context.explain(failure);
         }
         tool.run(workspace, scratch, tool.save(name, ARCHIVE));
         final Path latest = workspace.own("latest");
-        final Path stored =
-                cache.storeImage(keyOfCopy, scratch.resolve(ARCHIVE), SourceIndex.text(latest));
+        final String former = SourceIndex.text(latest);
+        final Path stored = cache.storeImage(keyOfCopy, scratch.resolve(ARCHIVE), former);
         Files.writeString(latest, keyOfCopy);
-        tools.progress().announce(Builder.builtLine(title() + " with " + tool, startNs));
+        if (!former.isEmpty() && !former.equals(keyOfCopy)) {
+            workspace.succeeds(scratch, tool + " rmi " + prefix + Builder.workspaceName(former));
+        }
+        tools.say(Builder.builtLine(title() + " with " + tool, startNs));
         return ImageArchive.resolve(stored, "", architecture);
     }
 }

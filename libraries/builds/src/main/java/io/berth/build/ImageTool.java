@@ -60,7 +60,8 @@ enum ImageTool {
             final CodeSpec.Dockerfile source,
             final String architecture,
             final String name,
-            final boolean isForced) {
+            final boolean isForced,
+            final Tools tools) {
         final List<String> words =
                 new ArrayList<>(List.of("build", "--file=" + source.file(), "--tag=" + name));
         // With a platform, podman and buildah ask the registry even for a base image that they
@@ -74,6 +75,10 @@ enum ImageTool {
             // Unchanged steps keep their layers, and only Docker's format has the instruction
             // SHELL.
             words.addAll(List.of("--layers", "--force-rm", "--format=docker"));
+        }
+        // Only Docker's default builder leaves its result in the engine.
+        if (this == DOCKER && !tools.environment().getOrDefault("BUILDX_BUILDER", "").isEmpty()) {
+            words.add("--load");
         }
         if (isForced) {
             words.add("--no-cache");

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Judges from a project's import statements how much it needs the packages that are missing. */
@@ -80,15 +81,10 @@ enum Imports {
         for (final Map.Entry<String, Path> source : sources.entrySet()) {
             if (files.matcher(source.getKey()).matches()
                     && !source.getKey().matches("(?s)(.*[/._])?(tests?|spec|conftest)[/._].*")) {
-                statement
-                        .matcher(SourceIndex.text(source.getValue()))
-                        .results()
-                        .forEach(
-                                found ->
-                                        modules.merge(
-                                                found.group(2),
-                                                !found.group(1).isEmpty(),
-                                                Boolean::logicalOr));
+                final Matcher found = statement.matcher(SourceIndex.text(source.getValue()));
+                while (found.find()) {
+                    modules.merge(found.group(2), !found.group(1).isEmpty(), Boolean::logicalOr);
+                }
             }
         }
         return modules;

@@ -10,7 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What Maven and Gradle have in common. A project becomes its classes, with its libraries in {@code
@@ -88,15 +90,11 @@ public abstract class JavaRecipe extends BuildRecipe {
     }
 
     private boolean isCurrent() throws IOException {
-        final Optional<Path> result = earlierResult();
-        return result.isPresent()
+        final Path result = earlierResult().orElse(null);
+        final Predicate<Path> isSource = file -> SOURCE.matcher(file.toString()).matches();
+        return result != null
                 && roots().stream()
-                        .noneMatch(
-                                root ->
-                                        SourceTimes.isOutdated(
-                                                result.get(),
-                                                root,
-                                                file -> SOURCE.matcher(file.toString()).matches()));
+                        .noneMatch(root -> SourceTimes.isOutdated(result, root, isSource));
     }
 
     /** The user's own build is kept, since it may have had options that Berth does not know. */
@@ -104,10 +102,13 @@ public abstract class JavaRecipe extends BuildRecipe {
         if (request.isLayer() && !namesArtifact() && request.settings().method().isEmpty()) {
             return true;
         }
-        return isCurrent()
-                && (namesArtifact()
-                        || !request.isLayer()
-                                && (PACKS_LIBRARIES.matcher(script()).find() || !hasLibraries()));
+        return isCurrent() && isComplete() && index.keeps(earlierResult().orElseThrow());
+    }
+
+    private boolean isComplete() throws IOException {
+        return namesArtifact()
+                || !request.isLayer()
+                        && (PACKS_LIBRARIES.matcher(script()).find() || !hasLibraries());
     }
 
     /** Returns the directory of the whole build, which is above a module's own. */
@@ -174,23 +175,20 @@ public abstract class JavaRecipe extends BuildRecipe {
 
     @Override
     final String need() throws IOException {
-        final Optional<Path> result = earlierResult();
-        return result.isEmpty()
-                ? "the %s project has not been built".formatted(tool())
-                : result.get()
-                        + (isCurrent() ? " may lack its libraries" : " is older than its sources");
+        if (earlierResult().isEmpty()) {
+            return "the %s project has not been built".formatted(tool());
+        }
+        final String doubt = isComplete() ? " may be outdated" : " may lack its libraries";
+        return earlierResult().get() + (isCurrent() ? doubt : " is older than its sources");
     }
 
     @Override
     final Product run(final BuildWorkspace workspace) throws IOException {
         final Optional<Path> jdk = Jdks.oldestFor(request.version(), workspace.tools);
         if (jdk.isEmpty()) {
-            workspace
-                    .tools
-                    .progress()
-                    .announce(
-                            "no JDK for %s was found, so the build may fail: set JAVA_HOME to one"
-                                    .formatted(request.runtime()));
+            workspace.tools.say(
+                    "no JDK for %s was found, so the build may fail: set JAVA_HOME to one"
+                            .formatted(request.runtime()));
         }
         try {
             runTool(workspace, jdk, List.of());
@@ -210,16 +208,12 @@ public abstract class JavaRecipe extends BuildRecipe {
         }
         final Path artifact = workspace.copyOf(request.path());
         if (!Files.isRegularFile(artifact)) {
+            final Stream<Path> made =
+                    FileTrees.list(artifact.getParent()).stream().filter(Files::isRegularFile);
+            final List<Path> names = made.map(Path::getFileName).sorted().toList();
             throw new BuildFailure(
                     "%s has not made %s, but %s: correct the path, or name the project's directory"
-                            .formatted(
-                                    tool(),
-                                    project.relativize(request.path()),
-                                    FileTrees.list(artifact.getParent()).stream()
-                                            .filter(Files::isRegularFile)
-                                            .map(Path::getFileName)
-                                            .sorted()
-                                            .toList()));
+                            .formatted(tool(), project.relativize(request.path()), names));
         }
         return Product.ofZip(artifact);
     }

@@ -46,11 +46,8 @@ final class NodeInstaller {
             if (!failure.output().contains("--legacy-peer-deps")) {
                 throw failure;
             }
-            workspace
-                    .tools
-                    .progress()
-                    .announce(
-                            "the peer dependencies conflict, so npm installs with --legacy-peer-deps");
+            workspace.tools.say(
+                    "the peer dependencies conflict, so npm installs with --legacy-peer-deps");
             arguments.add("--legacy-peer-deps");
             run(top, arguments);
         }
@@ -83,13 +80,10 @@ final class NodeInstaller {
             final List<String> arguments =
                     new ArrayList<>(List.of("install", "--prod=" + !isWhole, "--prefer-offline"));
             // Unlike --os, this form is no error for versions before 10.14.
-            platform.fields()
-                    .forEach(
-                            (field, value) ->
-                                    arguments.addAll(
-                                            List.of(
-                                                    "--config." + field + "=current",
-                                                    "--config." + field + '=' + value)));
+            for (final Map.Entry<String, String> field : platform.fields().entrySet()) {
+                arguments.add("--config." + field.getKey() + "=current");
+                arguments.add("--config." + field.getKey() + '=' + field.getValue());
+            }
             return arguments;
         }
         if (!SourceIndex.text(top.resolve("yarn.lock")).contains("__metadata:")
@@ -104,9 +98,7 @@ final class NodeInstaller {
         // Yarn 2 and newer also read the settings in the directories above a project.
         final List<String> settings = new ArrayList<>(List.of("supportedArchitectures:"));
         platform.fields()
-                .forEach(
-                        (field, value) ->
-                                settings.add("  %s: [current, %s]".formatted(field, value)));
+                .forEach((key, value) -> settings.add("  " + key + ": [current, " + value + ']'));
         Files.write(workspace.own(YARN_SETTINGS), settings);
         return List.of("install");
     }
@@ -114,29 +106,24 @@ final class NodeInstaller {
     void run(final Path directory, final List<String> arguments) throws IOException {
         final List<String> command = new ArrayList<>(List.of(workspace.tools.require(manager, "")));
         command.addAll(arguments);
+        final String warning =
+                manager + " has skipped install scripts, so a package may lack its binary: ";
         workspace
                 .run(directory, variables(), command)
                 .lines()
                 .filter(SKIPPED_SCRIPTS.asPredicate())
-                .findFirst()
-                .ifPresent(
+                .limit(1)
+                .forEach(
                         line ->
-                                workspace
-                                        .tools
-                                        .progress()
-                                        .announce(
-                                                "warning: %s has skipped install scripts, so a package may lack its binary: %s"
-                                                        .formatted(
-                                                                manager,
-                                                                line.replaceAll("[^ -~]", "")
-                                                                        .strip())));
+                                workspace.warnings.add(
+                                        warning + line.replaceAll("[^ -~]", "").strip()));
     }
 
     private Map<String, String> variables() {
         final Map<String, String> variables = new HashMap<>(NpmPackages.variables(workspace.tools));
         platform.fields().forEach((field, value) -> variables.put("npm_config_" + field, value));
         variables.putAll(Map.of("YARN_NODE_LINKER", "node-modules", "HUSKY", "0"));
-        if (!request.architecture().equals(Builder.ownArchitecture())) {
+        if (!platform.isOwn() && !request.architecture().equals(Builder.ownArchitecture())) {
             // Install scripts that download a binary read this. npm itself warns of it.
             variables.put("npm_config_arch", platform.processor());
         }

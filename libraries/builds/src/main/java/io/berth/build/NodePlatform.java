@@ -8,12 +8,18 @@ import java.util.Map;
 /** The workers' platform, in the words of {@code package.json}. */
 record NodePlatform(String processor) {
     static NodePlatform of(final String architecture) {
-        return new NodePlatform(architecture.equals(RuntimeLabels.ARM) ? "arm64" : "x64");
+        final String processor = architecture.equals(RuntimeLabels.ARM) ? "arm64" : "x64";
+        return new NodePlatform(architecture.isEmpty() ? "" : processor);
+    }
+
+    /** Returns whether the packages are tools, which run on this machine and not on workers. */
+    boolean isOwn() {
+        return processor.isEmpty();
     }
 
     /** Returns the values of the fields {@code os}, {@code cpu} and {@code libc}. */
     Map<String, String> fields() {
-        return Map.of("os", "linux", "cpu", processor, "libc", "glibc");
+        return isOwn() ? Map.of() : Map.of("os", "linux", "cpu", processor, "libc", "glibc");
     }
 
     /** Returns whether a package with this manifest, or this entry of npm's lock, can run. */

@@ -3,7 +3,6 @@ package io.berth.build;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.code.FileTrees;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ final class NodeProject {
 
     private static final String STEP = "packages";
     private static final String GENERATED = "generated";
+    private static final String LOCAL_VERSION = "(file:|\\.)[ -~]*";
     private static final String PNPM_WORKSPACE = "pnpm-workspace.yaml";
     private static final List<String> INSTALL_SCRIPTS =
             List.of("preinstall", "install", "postinstall", "prepare");
@@ -89,11 +89,7 @@ final class NodeProject {
                                 .flatMap(line -> Stream.of(line.split("[\\s'\",\\[\\]]+"))))
                 .map(pattern -> pattern.replaceAll("^\\./|/$", ""))
                 .filter(pattern -> pattern.matches("[\\w@*][\\w@.*/-]*"))
-                .anyMatch(
-                        pattern ->
-                                FileSystems.getDefault()
-                                        .getPathMatcher("glob:" + pattern)
-                                        .matches(top.relativize(member)));
+                .anyMatch(pattern -> SourceIndex.matches(pattern, top.relativize(member)));
     }
 
     String manager() {
@@ -111,7 +107,10 @@ final class NodeProject {
 
     /** Returns the packages that the code needs at run time. */
     List<String> dependencies() throws IOException {
-        return namesIn(index.manifestOf(directory), "dependencies");
+        final JsonNode manifest = index.manifestOf(directory);
+        return Stream.of("dependencies", "optionalDependencies")
+                .flatMap(field -> namesIn(manifest, field).stream())
+                .toList();
     }
 
     List<String> developmentDependencies() throws IOException {
@@ -123,13 +122,10 @@ final class NodeProject {
 
     /** Returns the dependencies that neither the project's directory nor a layer has. */
     List<String> missing() throws IOException {
-        return dependencies().stream()
+        final String inLayer = "nodejs/" + MODULES + "/%s/" + MANIFEST;
+        return namesIn(index.manifestOf(directory), "dependencies").stream()
                 .filter(name -> !Files.exists(directory.resolve(MODULES).resolve(name)))
-                .filter(
-                        name ->
-                                !request.layerFiles()
-                                        .contains(
-                                                "nodejs/" + MODULES + '/' + name + '/' + MANIFEST))
+                .filter(name -> !request.layerFiles().contains(inLayer.formatted(name)))
                 .toList();
     }
 
@@ -188,11 +184,9 @@ final class NodeProject {
     void install(final BuildWorkspace workspace, final boolean forDevelopment) throws IOException {
         final List<String> scripts = new ArrayList<>();
         final List<Path> copied = new ArrayList<>();
-        for (final Path owner :
-                Stream.concat(
-                                Stream.of(top, directory),
-                                roots().stream().filter(Files::isDirectory))
-                        .toList()) {
+        final List<Path> owners = new ArrayList<>(List.of(top, directory));
+        roots().stream().filter(Files::isDirectory).forEach(owners::add);
+        for (final Path owner : owners) {
             final JsonNode manifest = index.manifestOf(owner);
             if (INSTALL_SCRIPTS.stream().anyMatch(manifest.path("scripts")::has)) {
                 INSTALL_SCRIPTS.forEach(
@@ -202,22 +196,13 @@ final class NodeProject {
             Stream.of("dependencies", "devDependencies", "optionalDependencies")
                     .flatMap(field -> manifest.path(field).valueStream())
                     .map(JsonNode::asText)
-                    .filter(
-                            version ->
-                                    !manager.equals("npm") && version.matches("(file:|\\.)[ -~]*"))
-                    .forEach(
-                            version ->
-                                    copied.add(
-                                            owner.resolve(version.replaceFirst("^file:", ""))
-                                                    .normalize()));
+                    .filter(version -> !manager.equals("npm") && version.matches(LOCAL_VERSION))
+                    .map(path -> owner.resolve(path.replaceFirst("^file:", "")).normalize())
+                    .forEach(copied::add);
         }
-        final List<Path> read =
-                workspace.inputs().stream()
-                        .filter(
-                                file ->
-                                        isRead(file, scripts)
-                                                || copied.stream().anyMatch(file::startsWith))
-                        .toList();
+        final List<Path> read = new ArrayList<>(workspace.inputs());
+        read.removeIf(
+                file -> !isRead(file, scripts) && copied.stream().noneMatch(file::startsWith));
         final String key = index.digestOf(top, read) + request.architecture() + manager;
         // Install scripts use development tools.
         final boolean isWhole =
@@ -266,10 +251,8 @@ final class NodeProject {
                 workspace.own(GENERATED),
                 files.keySet().stream()
                         .filter(name -> !workspace.inputs().contains(top.resolve(name)))
-                        .filter(
-                                name ->
-                                        !FILES.contains(name.split("/")[0])
-                                                && !name.contains(EsbuildRecipe.OUTPUT))
+                        .filter(name -> !FILES.contains(name.split("/")[0]))
+                        .filter(name -> !name.contains(EsbuildRecipe.OUTPUT))
                         .toList());
     }
 
@@ -301,11 +284,8 @@ final class NodeProject {
         for (final Path member : roots().stream().filter(Files::isDirectory).toList()) {
             final JsonNode manifest = index.manifestOf(member);
             if (Stream.of("main", "module", "exports")
-                    .anyMatch(
-                            field ->
-                                    manifest.path(field)
-                                            .toString()
-                                            .matches(".*(?<!\\.d)\\.[cm]?tsx?\".*"))) {
+                    .map(field -> manifest.path(field).toString())
+                    .anyMatch(entry -> entry.matches(".*(?<!\\.d)\\.[cm]?tsx?\".*"))) {
                 names.add(manifest.path("name").asText());
             }
         }

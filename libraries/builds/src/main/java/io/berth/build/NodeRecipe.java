@@ -45,8 +45,9 @@ final class NodeRecipe extends BuildRecipe {
     }
 
     private boolean isGenerated(final Path handler) throws IOException {
-        return request.handler().matches("(\\./)?\\.?(dist|build|out|output)/.*")
-                || IgnoreRule.isIgnoredByGit(handler, index);
+        return !index.isMadeByStep(handler)
+                && (request.handler().matches("(\\./)?\\.?(dist|build|out|output)/.*")
+                        || IgnoreRule.isIgnoredByGit(handler, index));
     }
 
     static Optional<BuildRecipe> of(final BuildRequest request, final SourceIndex index)
@@ -56,9 +57,20 @@ final class NodeRecipe extends BuildRecipe {
                 request.isLayer() && !isWrapped ? request.path().resolve(IN_LAYER) : request.path();
         final NodeRecipe recipe =
                 new NodeRecipe(request, index, new NodeProject(directory, request, index));
-        return isWrapped || recipe.runsScript || !recipe.project.dependencies().isEmpty()
+        return isWrapped || recipe.runsScript || recipe.hasPackages()
                 ? Optional.of(recipe)
                 : Optional.empty();
+    }
+
+    /** Like {@code sam build}, a build also removes installed development packages. */
+    private boolean hasPackages() throws IOException {
+        final boolean isOfSam =
+                request.selection() == null && !request.settings().logicalId().isEmpty();
+        return !project.dependencies().isEmpty()
+                || isOfSam
+                        && !request.isLayer()
+                        && !project.developmentDependencies().isEmpty()
+                        && Files.isDirectory(project.directory.resolve(NodeProject.MODULES));
     }
 
     /**
@@ -76,11 +88,8 @@ final class NodeRecipe extends BuildRecipe {
         if (request.isLayer()) {
             final String lock = lock().isEmpty() ? "" : SourceIndex.text(lock().get());
             return packagesIn(modules).stream()
-                    .filter(
-                            name ->
-                                    !listed.contains(name)
-                                            && !forDevelopment.contains(name)
-                                            && !lock.contains(name))
+                    .filter(name -> !listed.contains(name) && !forDevelopment.contains(name))
+                    .filter(name -> !lock.contains(name))
                     .findFirst();
         }
         final Map<String, Boolean> ofHandler =
@@ -89,11 +98,8 @@ final class NodeRecipe extends BuildRecipe {
         return Imports.NODE.in(request.path(), request, index).keySet().stream()
                 .filter(name -> !listed.contains(name) && Files.exists(modules.resolve(name)))
                 .filter(name -> !name.matches(BUILT_IN))
-                .filter(
-                        name ->
-                                !forDevelopment.contains(name)
-                                        || ofHandler.containsKey(name)
-                                                && !Imports.NODE.isInLambda(name))
+                .filter(name -> !forDevelopment.contains(name) || ofHandler.containsKey(name))
+                .filter(name -> !forDevelopment.contains(name) || !Imports.NODE.isInLambda(name))
                 .sorted()
                 .findFirst();
     }

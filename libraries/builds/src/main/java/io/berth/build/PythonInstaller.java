@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Runs uv, or else pip, for a version of Python and a processor that need not be this machine's.
@@ -19,6 +20,8 @@ final class PythonInstaller {
     private static final int GLIBC = 28;
 
     private static final int OLDEST_GLIBC = 17;
+    private static final Pattern PRIVATE_INDEX =
+            Pattern.compile("(?m)^(-i|--index-url)[ =]*+(?!https://pypi\\.)");
 
     private final BuildWorkspace workspace;
     private final Tools tools;
@@ -34,16 +37,12 @@ final class PythonInstaller {
         this.directory = directory;
         tools = workspace.tools;
         processor = request.architecture().equals(RuntimeLabels.ARM) ? "aarch64" : "x86_64";
-        version =
-                request.version().isEmpty()
-                        ? FunctionRuntime.PYTHON.versionIn(
-                                run(
-                                        directory,
-                                        Map.of(),
-                                        List.of(
-                                                tools.require("python3", "install it"),
-                                                "--version")))
-                        : request.version();
+        version = request.version().isEmpty() ? ownVersion() : request.version();
+    }
+
+    private String ownVersion() throws IOException {
+        final List<String> command = List.of(tools.require("python3", "install it"), "--version");
+        return FunctionRuntime.PYTHON.versionIn(run(directory, Map.of(), command));
     }
 
     /**
@@ -69,7 +68,7 @@ final class PythonInstaller {
         final Optional<String> setting = project.foreignSource(requirements, tools.environment());
         if (setting.isPresent()) {
             throw new BuildFailure(
-                    "uv and pip ignore %s in %s, and would use the public index: export a requirements.txt"
+                    "uv and pip ignore %s in %s, and would use the public index: install Poetry if it is for that, or export a requirements.txt"
                             .formatted(setting.get(), requirements.file()));
         }
     }
@@ -87,15 +86,21 @@ final class PythonInstaller {
             throws IOException {
         final List<String> wanted = new ArrayList<>(more);
         final Optional<Path> uv = tools.find("uv");
+        final Map<String, String> unset = new HashMap<>();
         if (project != null && project.needsUv()) {
             installLocked(uv.orElseThrow(), project, target);
         } else if (requirements != null) {
-            wanted.addAll(List.of("--requirement", listOf(requirements).toString()));
+            final Path list = listOf(requirements, uv.isEmpty());
+            wanted.addAll(List.of("--requirement", list.toString()));
+            // Unlike pip, uv would prefer a mirror of the public index to the list's private one.
+            if (PRIVATE_INDEX.matcher(SourceIndex.text(list)).find()) {
+                unset.putAll(Map.of("UV_DEFAULT_INDEX", "", "UV_INDEX_URL", ""));
+            }
         }
         if (uv.isEmpty()) {
             installWithPip(findPip(tools).orElseThrow(), wanted, target);
         } else if (!wanted.isEmpty()) {
-            run(uv.get(), installWithUv(target), wanted);
+            run(directory, unset, command(uv.get(), installWithUv(target), wanted));
         }
         Files.deleteIfExists(target.resolve(".lock"));
         compile(target);
@@ -117,41 +122,29 @@ final class PythonInstaller {
             throws IOException {
         final Path member = workspace.copyOf(project.directory);
         // The paths in the file start from the root for an export, and else from the project.
-        final Path lock =
-                workspace
-                        .copyOf(project.isLocked() ? project.top : project.directory)
-                        .resolve("pylock.berth.toml");
+        final Path start = project.isLocked() ? workspace.copyOf(project.top) : member;
+        final Path lock = start.resolve("pylock.berth.toml");
         final List<String> output =
                 List.of("--quiet", "--format=pylock.toml", "--output-file=" + lock);
         final List<String> indexes = project.indexesWithLogins(tools.environment());
+        final String all =
+                tools.environment().getOrDefault("UV_INDEX", "") + ' ' + String.join(" ", indexes);
         final Map<String, String> logins =
-                indexes.isEmpty()
-                        ? Map.of()
-                        : Map.of(
-                                "UV_INDEX",
-                                (tools.environment().getOrDefault("UV_INDEX", "")
-                                                + ' '
-                                                + String.join(" ", indexes))
-                                        .strip());
+                indexes.isEmpty() ? Map.of() : Map.of("UV_INDEX", all.strip());
         Files.deleteIfExists(lock);
         if (project.isLocked()) {
-            warnIfOutdated(uv, member);
-            run(
-                    member,
-                    logins,
-                    command(
-                            uv,
-                            List.of(
-                                    "export",
-                                    "--frozen",
-                                    "--no-default-groups",
-                                    "--no-emit-project"),
-                            output));
+            // A new lock would have versions that nobody has tested, so an outdated one is used.
+            if (!workspace.succeeds(
+                    member, "UV_PYTHON_DOWNLOADS=never uv lock --check --offline")) {
+                workspace.warnings.add(
+                        "uv cannot confirm that uv.lock matches pyproject.toml, so a package may be missing: run 'uv lock'");
+            }
+            final List<String> export =
+                    List.of("export", "--frozen", "--no-default-groups", "--no-emit-project");
+            run(member, logins, command(uv, export, output));
         } else {
-            run(
-                    member,
-                    Map.of(),
-                    command(uv, withPlatform("pip", "compile", Requirements.PROJECT_FILE), output));
+            final List<String> compile = withPlatform("pip", "compile", Requirements.PROJECT_FILE);
+            run(member, Map.of(), command(uv, compile, output));
         }
         // uv compares the required version with this machine's Python, and not with the function's.
         Files.writeString(
@@ -160,30 +153,24 @@ final class PythonInstaller {
                         .replaceAll("(?m)^requires-python = .*", "")
                         .replace("editable = true", "editable = false"));
         run(
-                lock.getParent(),
+                start,
                 logins,
                 command(uv, installWithUv(target), List.of("--requirement", lock.toString())));
     }
 
-    /** A new lock would have versions that nobody has tested, so an outdated one is still used. */
-    private void warnIfOutdated(final Path uv, final Path member) throws IOException {
-        try {
-            run(member, Map.of(), command(uv, List.of("lock", "--check"), List.of("--offline")));
-        } catch (final BuildFailure failure) {
-            tools.progress()
-                    .announce(
-                            "warning: uv cannot confirm that uv.lock matches pyproject.toml, so a package may be missing: run 'uv lock'");
-        }
-    }
-
     /** An editable package would only point at this machine's files, so it becomes a plain one. */
-    private Path listOf(final Requirements requirements) throws IOException {
+    private Path listOf(final Requirements requirements, final boolean forPip) throws IOException {
         final Path copy = workspace.copyOf(requirements.file());
         final Path list = copy.resolveSibling("berth-requirements.txt");
-        return requirements.isProject()
-                ? Files.write(list, requirements.lines())
-                : Files.writeString(
-                        list, SourceIndex.text(copy).replaceAll("(?m)^(-e|--editable)[ =]+", ""));
+        if (requirements.isProject()) {
+            return Files.write(list, requirements.lines());
+        }
+        final String text = SourceIndex.text(copy).replaceAll("(?m)^(-e|--editable)[ =]+", "");
+        // pip refuses a list in which only some packages have hashes, and a directory has none.
+        final boolean isMixed =
+                copy.endsWith(PythonExport.LIST) && text.matches("(?sm).*(file:|git\\+|^\\.).*");
+        return Files.writeString(
+                list, forPip && isMixed ? text.replaceAll("--hash=\\S+", "") : text);
     }
 
     /** For another platform pip takes only wheels, so it first makes wheels of pure sources. */

@@ -3,11 +3,8 @@ package io.berth.build;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,11 +22,10 @@ final class PythonProject {
     private static final String UV_SETTINGS = "uv.toml";
     private static final List<String> INDEX_KEYS =
             List.of("index", "index-url", "extra-index-url", "find-links");
-    private static final List<String> INDEX_VARIABLES =
-            List.of("INDEX_URL", "EXTRA_INDEX_URL", "FIND_LINKS", "INDEX", "DEFAULT_INDEX");
+    private static final Pattern INDEX_VARIABLE =
+            Pattern.compile("(PIP|UV)_((EXTRA_)?INDEX_URL|FIND_LINKS|(DEFAULT_)?INDEX)");
     private static final Pattern SOURCE_WORDS =
             Pattern.compile("index|find-links|sources|workspace");
-    private static final TomlMapper TOML = new TomlMapper();
 
     final Path directory;
 
@@ -56,7 +52,7 @@ final class PythonProject {
             for (final Path file : index.filesIn(top).values()) {
                 if (file.endsWith(Requirements.PROJECT_FILE)
                         && isMember(root, top.relativize(file.getParent()))) {
-                    members.put(file.getParent(), read(file));
+                    members.put(file.getParent(), Requirements.tomlOf(file));
                 }
             }
         }
@@ -83,7 +79,7 @@ final class PythonProject {
             final Path file = up.resolve(hasOwn ? UV_SETTINGS : Requirements.PROJECT_FILE);
             if (Files.isReadable(file)) {
                 searched.add(file);
-                final JsonNode settings = hasOwn ? read(file) : read(file).at("/tool/uv");
+                final JsonNode settings = Requirements.tomlOf(file).at(hasOwn ? "" : "/tool/uv");
                 if (hasOwn || !settings.isMissingNode()) {
                     return namesAnIndex(settings) ? file : null;
                 }
@@ -105,27 +101,11 @@ final class PythonProject {
         return globs.valueStream()
                 .map(glob -> glob.asText().replaceAll("^\\./|/$", ""))
                 .flatMap(glob -> Stream.of(glob, glob.replace("**/", "")))
-                .anyMatch(glob -> matches(glob, relative));
-    }
-
-    private static boolean matches(final String glob, final Path relative) {
-        try {
-            return FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(relative);
-        } catch (final IllegalArgumentException malformed) {
-            return false;
-        }
+                .anyMatch(glob -> SourceIndex.matches(glob, relative));
     }
 
     private static JsonNode manifestOf(final Path directory) throws IOException {
-        return read(directory.resolve(Requirements.PROJECT_FILE));
-    }
-
-    private static JsonNode read(final Path file) throws IOException {
-        try {
-            return TOML.readTree(SourceIndex.text(file));
-        } catch (final JacksonException malformed) {
-            return MissingNode.getInstance();
-        }
+        return Requirements.tomlOf(directory.resolve(Requirements.PROJECT_FILE));
     }
 
     /** Refuses settings that seem to name a source but would be ignored as unreadable. */
@@ -153,7 +133,7 @@ final class PythonProject {
             throw new BuildFailure(file + " is in UTF-16, which uv cannot read: save it as UTF-8");
         }
         try {
-            TOML.readTree(text);
+            Requirements.TOML.readTree(text);
         } catch (final JacksonException malformed) {
             // An exceeded limit, such as that on nesting, has no location.
             final JsonLocation place = malformed.getLocation();
@@ -181,10 +161,8 @@ final class PythonProject {
     boolean pinsAnIndexFor(final Requirements needed) {
         return Stream.of(top, directory)
                 .flatMap(one -> members.get(one).at("/tool/uv/sources").propertyStream())
-                .anyMatch(
-                        one ->
-                                needed.names(one.getKey())
-                                        && one.getValue().findValue("index") != null);
+                .filter(one -> needed.names(one.getKey()))
+                .anyMatch(one -> one.getValue().findValue("index") != null);
     }
 
     private static boolean namesAnIndex(final JsonNode settings) {
@@ -221,8 +199,8 @@ final class PythonProject {
                     .forEach(path -> found.add(member.getKey().resolve(path.asText()).normalize()));
             isRootNeeded |=
                     sources.propertyStream()
-                            .anyMatch(
-                                    one -> Requirements.normalized(one.getKey()).equals(rootName));
+                            .map(one -> Requirements.normalized(one.getKey()))
+                            .anyMatch(rootName::equals);
         }
         if (!isRootNeeded) {
             found.remove(top);
@@ -260,38 +238,29 @@ final class PythonProject {
             final Requirements needed, final Map<String, String> environment) {
         final JsonNode tools = members.get(directory).path("tool");
         final boolean hasIndex =
-                INDEX_VARIABLES.stream()
-                        .anyMatch(
-                                name ->
-                                        environment.containsKey("PIP_" + name)
-                                                || environment.containsKey("UV_" + name));
+                environment.keySet().stream().anyMatch(INDEX_VARIABLE.asMatchPredicate());
         for (final Map.Entry<String, JsonNode> one :
                 tools.at("/poetry/dependencies").properties()) {
             final JsonNode origin = one.getValue();
-            if (needed.names(one.getKey())
-                    && (Stream.of("path", "git", "url")
-                                    .anyMatch(key -> origin.findValue(key) != null)
-                            || !hasIndex
-                                    && origin.findValuesAsText("source").stream()
-                                            .anyMatch(name -> !name.equalsIgnoreCase("pypi")))) {
+            final boolean isDirect =
+                    Stream.of("path", "git", "url").anyMatch(key -> origin.findValue(key) != null);
+            final boolean isPrivate =
+                    !origin.findValuesAsText("source").stream().allMatch("pypi"::equalsIgnoreCase);
+            if (needed.names(one.getKey()) && (isDirect || isPrivate && !hasIndex)) {
                 return Optional.of("tool.poetry.dependencies." + one.getKey());
             }
         }
         return Stream.of("poetry", "pdm")
-                .filter(
-                        tool ->
-                                !hasIndex
-                                        && tools.path(tool)
-                                                .path("source")
-                                                .valueStream()
-                                                .anyMatch(PythonProject::isPrivateAndGeneral))
+                .filter(tool -> !hasIndex && hasGeneralSource(tools.path(tool)))
                 .map(tool -> "tool." + tool + ".source")
                 .findFirst();
     }
 
-    private static boolean isPrivateAndGeneral(final JsonNode source) {
-        return source.has("url")
-                && !source.path("url").asText().startsWith("https://pypi.org/")
-                && !source.path("priority").asText().equals("explicit");
+    private static boolean hasGeneralSource(final JsonNode tool) {
+        return tool.path("source")
+                .valueStream()
+                .filter(source -> !source.path("priority").asText().equals("explicit"))
+                .map(source -> source.path("url").asText())
+                .anyMatch(url -> !url.isEmpty() && !url.startsWith("https://pypi.org/"));
     }
 }

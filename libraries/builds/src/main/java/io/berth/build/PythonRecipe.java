@@ -10,16 +10,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Installs a Python project's requirements, and the adapter of {@code serverless-wsgi}. */
 final class PythonRecipe extends BuildRecipe {
     private static final String IN_LAYER = "python";
-    private static final String LIST = "requirements.txt";
+
+    private static final String READ_BY_TOOLS = "(?s).*\\.(txt|in|toml|lock|whl|gz|zip)";
     private static final String PACKAGES = "site-packages";
     private static final Pattern RECORD =
             Pattern.compile(
@@ -31,6 +34,12 @@ final class PythonRecipe extends BuildRecipe {
     /** Null if the project lists nothing. */
     private final Requirements requirements;
 
+    /** What uv or pip can read without Poetry or Pipenv. It may be null or list nothing. */
+    private final Requirements plain;
+
+    /** Null unless Poetry or Pipenv decides the packages. */
+    private final PythonExport export;
+
     /** Null unless there are listed packages to install. */
     private final PythonProject project;
 
@@ -40,12 +49,20 @@ final class PythonRecipe extends BuildRecipe {
     private PythonRecipe(final BuildRequest request, final SourceIndex index) throws IOException {
         super(request, index);
         final Path path = request.path();
-        final String name = request.settings().option(BuildSettings.REQUIREMENTS, LIST);
-        final Optional<Requirements> nested =
-                request.isLayer()
-                        ? Requirements.in(path.resolve(IN_LAYER), name)
+        final BuildSettings settings = request.settings();
+        final String name = settings.option(BuildSettings.REQUIREMENTS, Requirements.LIST);
+        final boolean lists = !settings.options().containsKey(BuildSettings.NO_PACKAGES);
+        final Path inLayer = path.resolve(IN_LAYER);
+        final Path home =
+                request.isLayer() && Requirements.in(inLayer, name).isPresent() ? inLayer : path;
+        plain = lists ? Requirements.in(home, name).orElse(null) : null;
+
+        final Optional<PythonExport> found =
+                lists && !Files.exists(home.resolve(PythonProject.LOCK))
+                        ? PythonExport.in(home, plain != null && !plain.isProject(), settings)
                         : Optional.empty();
-        requirements = nested.isPresent() ? nested.get() : Requirements.in(path, name).orElse(null);
+        export = found.filter(one -> !one.listed().lines().isEmpty()).orElse(null);
+        requirements = export == null ? plain : export.listed();
         if (requirements == null || requirements.lines().isEmpty()) {
             missing = List.of();
         } else {
@@ -61,17 +78,11 @@ final class PythonRecipe extends BuildRecipe {
         wsgiApp =
                 request.handlerFiles().contains(WSGI_HANDLER)
                                 && !Files.exists(path.resolve(WSGI_HANDLER))
-                        ? request.settings().option(BuildSettings.WSGI_APP, "")
+                        ? settings.option(BuildSettings.WSGI_APP, "")
                         : "";
-        if (installs() && requirements != null) {
-            final Path directory =
-                    requirements.isProject() ? requirements.file().getParent() : path;
-            project =
-                    index.remembered(
-                            () -> new PythonProject(directory, index), "python", directory);
-        } else {
-            project = null;
-        }
+        final Path directory = plain != null && plain.isProject() ? home : path;
+        final SourceIndex.Lookup<PythonProject> read = () -> new PythonProject(directory, index);
+        project = installs() && plain != null ? index.remembered(read, "python", directory) : null;
     }
 
     private List<String> findMissing() throws IOException {
@@ -84,11 +95,19 @@ final class PythonRecipe extends BuildRecipe {
     static Optional<BuildRecipe> of(final BuildRequest request, final SourceIndex index)
             throws IOException {
         final PythonRecipe recipe = new PythonRecipe(request, index);
-        return recipe.installs() || recipe.isWrapped() ? Optional.of(recipe) : Optional.empty();
+        return recipe.installs() || recipe.isWrapped() || !recipe.vendors().isEmpty()
+                ? Optional.of(recipe)
+                : Optional.empty();
     }
 
     private boolean installs() {
         return requirements != null && !requirements.lines().isEmpty() || !wsgiApp.isEmpty();
+    }
+
+    /** Returns the directories whose files are deployed like installed packages. */
+    private List<Path> vendors() {
+        final String written = request.settings().option(BuildSettings.VENDORS, "");
+        return written.lines().map(one -> request.path().resolve(one).normalize()).toList();
     }
 
     /** SAM moves the files of a layer with a build method to where the runtime looks. */
@@ -100,28 +119,38 @@ final class PythonRecipe extends BuildRecipe {
 
     @Override
     String tool() {
-        return "uv or pip";
+        return export == null ? "uv or pip" : export.tool();
     }
 
     @Override
     void check(final Tools tools) throws IOException {
-        if (project != null
-                && (requirements.isProject()
-                        || tools.find("uv").isPresent() && !requirements.namesAnIndex())) {
-            project.checkSettings();
-        }
-        if (installs()) {
-            PythonInstaller.check(tools, requirements, listingProject());
+        if (export != null && (tools.find(export.tool()).isPresent() || !hasPlainList())) {
+            export.check(tools);
+            PythonInstaller.check(tools, null, null);
+        } else if (installs()) {
+            checkPlainList(tools);
         }
         if (!wsgiApp.isEmpty()) {
             tools.require("npm", "install Node.js, whose npm then fetches " + WSGI);
         }
     }
 
+    private boolean hasPlainList() {
+        return plain != null && !plain.lines().isEmpty();
+    }
+
+    private void checkPlainList(final Tools tools) throws IOException {
+        if (project != null
+                && (plain.isProject() || tools.find("uv").isPresent() && !plain.namesAnIndex())) {
+            project.checkSettings();
+        }
+        PythonInstaller.check(tools, plain, listingProject());
+    }
+
     /** Only warns, because pip's own settings may name the right index. */
     @Override
     Optional<String> warning(final Tools tools) throws IOException {
-        if (project == null || requirements.isProject() || requirements.namesAnIndex()) {
+        if (project == null || export != null || plain.isProject() || plain.namesAnIndex()) {
             return Optional.empty();
         }
         final String remedy =
@@ -130,15 +159,16 @@ final class PythonRecipe extends BuildRecipe {
                         : project.indexSettings != null && tools.find("uv").isEmpty()
                                 ? "pip ignores " + project.indexSettings + ": install uv"
                                 : null;
-        return Optional.ofNullable(remedy)
-                .map(
-                        it ->
-                                "the packages in %s may come from the public index, because %s, or name the index in it"
-                                        .formatted(requirements.file(), it));
+        final String warning =
+                "the packages in %s may come from the public index, because %s, or name the index in it";
+        return Optional.ofNullable(remedy).map(it -> warning.formatted(plain.file(), it));
     }
 
     @Override
     Optional<Path> lock() {
+        if (export != null) {
+            return Optional.of(export.lock()).filter(Files::exists);
+        }
         return Optional.ofNullable(listingProject())
                 .filter(PythonProject::isLocked)
                 .map(one -> one.top.resolve(PythonProject.LOCK));
@@ -146,15 +176,16 @@ final class PythonRecipe extends BuildRecipe {
 
     /** Returns null unless a {@code pyproject.toml} lists the packages. */
     private PythonProject listingProject() {
-        return project != null && requirements.isProject() ? project : null;
+        return project != null && plain.isProject() ? project : null;
     }
 
     @Override
     List<Path> roots() {
         final List<Path> roots = new ArrayList<>(List.of(request.path()));
-        if (requirements != null) {
-            roots.addAll(requirements.parts());
-        }
+        roots.addAll(vendors());
+        Stream.of(plain, requirements)
+                .filter(Objects::nonNull)
+                .forEach(one -> roots.addAll(one.parts()));
         if (listingProject() != null && project.needsUv()) {
             roots.addAll(project.roots());
         }
@@ -166,7 +197,7 @@ final class PythonRecipe extends BuildRecipe {
 
     @Override
     boolean hasReferences(final String fileName) {
-        return fileName.matches(".*(requirements|constraints).*\\.txt|pyproject\\.toml");
+        return fileName.matches(".*(requirements|constraints).*\\.txt|pyproject\\.toml|Pipfile");
     }
 
     @Override
@@ -177,6 +208,7 @@ final class PythonRecipe extends BuildRecipe {
     @Override
     boolean skipsExcluded() throws IOException {
         if (request.selection() == null
+                || export != null
                 || hasPaths()
                 || Files.exists(request.path().resolve("uv.toml"))) {
             return false;
@@ -196,6 +228,8 @@ final class PythonRecipe extends BuildRecipe {
                 request.version(),
                 request.architecture(),
                 requirements == null ? "" : request.path().relativize(requirements.file()),
+                export == null ? "" : export.line(),
+                request.settings().option(BuildSettings.VENDORS, ""),
                 installs(),
                 isWrapped(),
                 wsgiApp);
@@ -206,9 +240,14 @@ final class PythonRecipe extends BuildRecipe {
         if (isWrapped() || !wsgiApp.isEmpty()) {
             return Fallback.NEVER;
         }
-        return request.isLayer() && !missing.isEmpty()
-                ? Fallback.IF_IT_STARTS
-                : Imports.PYTHON.without(missing, request.path(), request, index);
+        final Fallback byImports =
+                request.isLayer() && !missing.isEmpty()
+                        ? Fallback.IF_IT_STARTS
+                        : Imports.PYTHON.without(missing, request.path(), request, index);
+        // Release 0.4 needed neither Poetry nor Pipenv, and workers may have the packages.
+        return export != null && !hasPlainList() && byImports != Fallback.ALWAYS
+                ? Fallback.IF_UNAVAILABLE
+                : byImports;
     }
 
     @Override
@@ -219,9 +258,12 @@ final class PythonRecipe extends BuildRecipe {
         if (isWrapped()) {
             return "its files are not in the directory python, where the runtime looks";
         }
-        return wsgiApp.isEmpty()
+        if (!wsgiApp.isEmpty()) {
+            return "the handler of " + WSGI + " is missing";
+        }
+        return vendors().isEmpty()
                 ? Imports.doubt(requirements.file())
-                : "the handler of " + WSGI + " is missing";
+                : "the files of the vendor directory are not where the runtime looks";
     }
 
     @Override
@@ -230,6 +272,9 @@ final class PythonRecipe extends BuildRecipe {
         final Product product = new Product();
         if (installs()) {
             product.add(request.prefix(IN_LAYER), packages(workspace, own));
+        }
+        for (final Path vendor : vendors()) {
+            product.addTree(request.prefix(IN_LAYER), workspace.copyOf(vendor));
         }
         if (!wsgiApp.isEmpty()) {
             product.add("", wsgiFiles(workspace));
@@ -251,28 +296,13 @@ final class PythonRecipe extends BuildRecipe {
     /** Installs the packages, and removes their earlier installations from {@code own}. */
     private Map<String, Path> packages(final BuildWorkspace workspace, final Map<String, Path> own)
             throws IOException {
-        final boolean hasPaths = hasPaths();
-        final List<Path> read =
-                workspace.inputs().stream()
-                        .filter(
-                                file ->
-                                        hasPaths
-                                                || file.toString()
-                                                        .matches(
-                                                                "(?s).*\\.(txt|in|toml|lock|whl|gz|zip)")
-                                                || requirements != null
-                                                        && requirements.parts().contains(file))
-                        .toList();
-        workspace.once(
-                PACKAGES,
-                index.digestOf(request.path(), read) + settings() + Builder.FORMAT,
-                () ->
-                        new PythonInstaller(workspace, workspace.copyOf(request.path()), request)
-                                .install(
-                                        requirements,
-                                        listingProject(),
-                                        wsgiApp.isEmpty() ? List.of() : List.of("werkzeug"),
-                                        workspace.emptied(PACKAGES)));
+        final List<Path> read = new ArrayList<>(workspace.inputs());
+        if (!hasPaths()) {
+            final List<Path> roots = roots();
+            read.removeIf(file -> !roots.contains(file) && !file.toString().matches(READ_BY_TOOLS));
+        }
+        final String key = index.digestOf(request.path(), read) + settings() + Builder.FORMAT;
+        workspace.once(PACKAGES, key, () -> install(workspace));
         final Path packages = workspace.own(PACKAGES);
         removeEarlierInstallations(own, packages);
         // A package that the project has copied must not be mixed with another version's files.
@@ -281,22 +311,46 @@ final class PythonRecipe extends BuildRecipe {
                         .filter(name -> name.matches("\\w+/__init__\\.py"))
                         .map(name -> name.substring(0, name.indexOf('/')))
                         .collect(Collectors.toSet());
-        copied.stream()
-                .filter(name -> Files.isDirectory(packages.resolve(name)))
-                .sorted()
-                .forEach(
-                        name ->
-                                workspace
-                                        .tools
-                                        .progress()
-                                        .announce(
-                                                "warning: the project's own directory %s replaces the installed package of that name"
-                                                        .formatted(name)));
-        return FileListing.of(
-                packages,
-                one ->
-                        one.getParent().equals(packages)
-                                && copied.contains(one.getFileName().toString()));
+        final List<Path> replaced =
+                copied.stream().sorted().map(packages::resolve).filter(Files::isDirectory).toList();
+        for (final Path one : replaced) {
+            workspace.warnings.add(
+                    "the project's own directory %s replaces the installed package of that name"
+                            .formatted(one.getFileName()));
+        }
+        return FileListing.of(packages, replaced::contains);
+    }
+
+    private void install(final BuildWorkspace workspace) throws IOException {
+        final Optional<Requirements> exported = exported(workspace);
+        final PythonProject listing = exported.isPresent() ? null : listingProject();
+        final List<String> more = wsgiApp.isEmpty() ? List.of() : List.of("werkzeug");
+        final Path target = workspace.emptied(PACKAGES);
+        new PythonInstaller(workspace, workspace.copyOf(request.path()), request)
+                .install(exported.orElse(plain), listing, more, target);
+        if (exported.isPresent() && FileTrees.list(target).isEmpty()) {
+            workspace.warnings.add(
+                    "no package of %s is for %s: check the project's version of Python"
+                            .formatted(export.lock().getFileName(), request.runtime()));
+        }
+    }
+
+    /** Returns nothing if uv or pip must read the project's own list instead. */
+    private Optional<Requirements> exported(final BuildWorkspace workspace) throws IOException {
+        try {
+            return export == null ? Optional.empty() : Optional.of(export.run(workspace));
+        } catch (final BuildFailure failure) {
+            if (!hasPlainList()) {
+                throw failure;
+            }
+            checkPlainList(workspace.tools);
+            final String cause =
+                    export.lock().getFileName() + PythonExport.UNUSED + failure.getMessage();
+            workspace.warnings.add(
+                    "the packages come from %s, and %s; then give --rebuild"
+                            .formatted(plain.file().getFileName(), cause));
+            return Optional.empty();
+        }
     }
 
     /** Each installed distribution lists its files in {@code RECORD}. */
@@ -311,14 +365,9 @@ final class PythonRecipe extends BuildRecipe {
         for (final Map.Entry<String, Path> file : Map.copyOf(own).entrySet()) {
             final Matcher record = RECORD.matcher(file.getKey());
             if (record.matches() && installed.contains(Requirements.normalized(record.group(3)))) {
-                SourceIndex.text(file.getValue())
-                        .lines()
-                        .forEach(
-                                line ->
-                                        own.remove(
-                                                record.group(1)
-                                                        + line.replaceAll(
-                                                                "^\"|\"?,[^,]*,[^,]*$", "")));
+                for (final String line : SourceIndex.text(file.getValue()).lines().toList()) {
+                    own.remove(record.group(1) + line.replaceAll("^\"|\"?,[^,]*,[^,]*$", ""));
+                }
                 own.keySet().removeIf(name -> name.startsWith(record.group(1) + record.group(2)));
             }
         }

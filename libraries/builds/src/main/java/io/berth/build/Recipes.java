@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Chooses how code is built, from the template's method, the runtime and the files. */
 final class Recipes {
@@ -16,6 +17,24 @@ final class Recipes {
                     FunctionRuntime.NODE,
                     FunctionRuntime.PYTHON,
                     FunctionRuntime.GO);
+
+    /** A file that lists packages if it contains {@code sign}, and the file that replaces it. */
+    private record Unread(String runtime, String file, String sign, String unless) {}
+
+    private static final List<Unread> UNREAD =
+            List.of(
+                    new Unread("python", "pdm.lock", "", Requirements.LIST),
+                    new Unread("python", "setup.py", "install_requires", Requirements.LIST),
+                    new Unread("python", "setup.cfg", "install_requires", Requirements.LIST),
+                    new Unread("python", "environment.yml", "dependencies", Requirements.LIST),
+                    new Unread(
+                            "python",
+                            "pyproject.toml",
+                            "(?m)^dynamic.*['\"]dependencies",
+                            Requirements.LIST),
+                    new Unread("node", "bun.lock", "", NpmLock.FILE),
+                    new Unread("node", "bun.lockb", "", NpmLock.FILE),
+                    new Unread("ruby", "Gemfile", "(?m)^gem\\b", "vendor/bundle"));
 
     private Recipes() {}
 
@@ -88,5 +107,39 @@ final class Recipes {
             }
             case RUBY, IMAGE -> Optional.empty();
         };
+    }
+
+    /** Returns a warning about a list of packages that is malformed, or for another tool. */
+    static Optional<String> ignoredListOf(final BuildRequest request, final SourceIndex index)
+            throws IOException {
+        final Path path = request.path();
+        final String malformed =
+                " has a syntax error, so its packages are not installed: correct it";
+        final Path node = path.resolve(NodeProject.MANIFEST);
+        if (request.runtime().matches("(node.*)?")
+                && Files.isReadable(node)
+                && index.manifestOf(path).isEmpty()
+                && SourceIndex.text(node).contains("dependencies")) {
+            return Optional.of(node + malformed);
+        }
+        final Path python = path.resolve(Requirements.PROJECT_FILE);
+        if (request.runtime().matches("(python.*)?")
+                && !Files.exists(path.resolve(Requirements.LIST))) {
+            if (Files.isReadable(python) && Requirements.in(path, Requirements.LIST).isEmpty()) {
+                return Optional.of(python + malformed);
+            }
+        }
+        for (final Unread one : UNREAD) {
+            final Path file = path.resolve(one.file);
+            if (request.runtime().startsWith(one.runtime)
+                    && !Files.exists(path.resolve(one.unless))
+                    && Files.isReadable(file)
+                    && Pattern.compile(one.sign).matcher(SourceIndex.text(file)).find()) {
+                return Optional.of(
+                        "Berth does not read the packages in %s: make %s from it"
+                                .formatted(file, one.unless));
+            }
+        }
+        return Optional.empty();
     }
 }

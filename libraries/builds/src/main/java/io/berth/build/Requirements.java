@@ -2,6 +2,7 @@ package io.berth.build;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +26,10 @@ import java.util.regex.Pattern;
  * @param parts the file, and those that it includes.
  */
 record Requirements(Path file, List<String> lines, Set<Path> parts) {
+    static final String LIST = "requirements.txt";
     static final String PROJECT_FILE = "pyproject.toml";
 
+    static final TomlMapper TOML = new TomlMapper();
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*+(?![:+/])");
     private static final Pattern INCLUDE = Pattern.compile("(?:-r|--requirement)[\\s=]*(\\S+)");
     private static final Pattern INDEX_OPTION =
@@ -44,22 +47,19 @@ record Requirements(Path file, List<String> lines, Set<Path> parts) {
             return Optional.of(new Requirements(list, lines, parts));
         }
         final Path project = directory.resolve(PROJECT_FILE);
-        if (!Files.isRegularFile(project)) {
-            return Optional.empty();
-        }
+        final JsonNode manifest = tomlOf(project);
+        manifest.at("/project/dependencies").forEach(one -> lines.add(one.asText()));
+        return Files.isRegularFile(project) && !manifest.isMissingNode()
+                ? Optional.of(new Requirements(project, lines, Set.of(project)))
+                : Optional.empty();
+    }
+
+    /** Returns a missing node for a malformed file, and an empty table for a missing one. */
+    static JsonNode tomlOf(final Path file) throws IOException {
         try {
-            return Optional.of(
-                    new Requirements(
-                            project,
-                            new TomlMapper()
-                                    .readTree(SourceIndex.text(project))
-                                    .at("/project/dependencies")
-                                    .valueStream()
-                                    .map(JsonNode::asText)
-                                    .toList(),
-                            Set.of(project)));
+            return TOML.readTree(SourceIndex.text(file));
         } catch (final JacksonException malformed) {
-            return Optional.empty();
+            return MissingNode.getInstance();
         }
     }
 
@@ -132,11 +132,8 @@ record Requirements(Path file, List<String> lines, Set<Path> parts) {
         return lines.stream()
                 .filter(line -> !line.contains("@"))
                 .map(NAME::matcher)
-                .anyMatch(
-                        name ->
-                                name.lookingAt()
-                                        && normalized(name.group())
-                                                .equals(normalized(distribution)));
+                .filter(Matcher::lookingAt)
+                .anyMatch(name -> normalized(name.group()).equals(normalized(distribution)));
     }
 
     static String normalized(final String distribution) {

@@ -8,6 +8,7 @@ import io.berth.templates.SourceTimes;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -17,10 +18,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,6 +45,10 @@ final class SourceIndex {
     private static final List<String> ENDINGS =
             List.of("", ".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs", ".json");
 
+    /** The results of the user's own builds that {@link #keeps} has accepted. */
+    final Set<Path> ownResults = new TreeSet<>();
+
+    boolean keepsOwnResults = true;
     private final Path cache;
     private final Map<List<Object>, SortedMap<String, Path>> listings = new HashMap<>();
     private final Map<Path, String> digests = new HashMap<>();
@@ -69,6 +76,19 @@ final class SourceIndex {
         return (T) answers.get(whole);
     }
 
+    /** Returns whether a result that no source is newer than is deployed in place of a build. */
+    boolean keeps(final Path result) {
+        if (keepsOwnResults && !isMadeByStep(result)) {
+            ownResults.add(result);
+        }
+        return keepsOwnResults || isMadeByStep(result);
+    }
+
+    /** Only the copy on which a project's build step has run is code within the cache. */
+    boolean isMadeByStep(final Path result) {
+        return cache != null && result.startsWith(cache);
+    }
+
     /** Returns a directory's files, without installed packages and the output of other builds. */
     SortedMap<String, Path> filesIn(final Path directory) throws IOException {
         return filesIn(directory, false);
@@ -78,15 +98,10 @@ final class SourceIndex {
             throws IOException {
         final List<Object> key = List.of(directory, withPackages);
         if (!listings.containsKey(key)) {
-            listings.put(
-                    key,
-                    FileListing.of(
-                            directory,
-                            one ->
-                                    one.equals(cache)
-                                            || SourceTimes.isGenerated(one)
-                                                    && !(withPackages
-                                                            && one.endsWith(NodeProject.MODULES))));
+            final Predicate<Path> isWanted =
+                    one -> withPackages && one.endsWith(NodeProject.MODULES);
+            final Predicate<Path> isOutput = isWanted.negate().and(SourceTimes::isGenerated);
+            listings.put(key, FileListing.of(directory, isOutput.or(one -> one.equals(cache))));
         }
         return listings.get(key);
     }
@@ -239,5 +254,13 @@ final class SourceIndex {
         final int inRepository =
                 (int) all.stream().takeWhile(up -> !Files.exists(up.resolve(".git"))).count();
         return all.subList(0, Math.min(inRepository + 1, all.size()));
+    }
+
+    static boolean matches(final String glob, final Path relative) {
+        try {
+            return FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(relative);
+        } catch (final IllegalArgumentException malformed) {
+            return false;
+        }
     }
 }

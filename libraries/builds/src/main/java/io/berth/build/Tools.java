@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +65,10 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
                 .toString();
     }
 
+    void say(final String line) {
+        progress.announce(line);
+    }
+
     static BuildFailure missing(final String cause) {
         return new BuildFailure("its build needs a tool, but " + cause, "", true);
     }
@@ -94,10 +97,7 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
         builder.environment().keySet().removeIf(name -> name.startsWith("BERTH_"));
         builder.environment().put("PWD", directory.toString());
         builder.environment().putAll(variables);
-        final String name =
-                Path.of(command.get(command.get(0).equals("/bin/sh") ? 1 : 0))
-                        .getFileName()
-                        .toString();
+        final String name = nameOf(command);
         final int status = await(builder.start(), name, log, start);
         final String output = wording.apply(tail(log, start));
         if (status == 0) {
@@ -106,19 +106,20 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
         final List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
         final boolean isOffline =
                 OFFLINE.matcher(output).find() && !SCRIPT_FAILURE.matcher(output).find();
+        final String event =
+                isOffline ? "cannot reach its registry" : "failed with exit code " + status;
         throw new BuildFailure(
-                "%s %s: %s (its output is in %s)"
-                        .formatted(
-                                name,
-                                isOffline
-                                        ? "cannot reach its registry"
-                                        : "failed with exit code " + status,
-                                causeIn(lines),
-                                log),
-                lines.stream()
-                        .skip(Math.max(0, lines.size() - SHOWN_LINES))
-                        .collect(Collectors.joining("\n")),
+                "%s %s: %s (its output is in %s)".formatted(name, event, causeIn(lines), log),
+                String.join(
+                        "\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size())),
                 isOffline);
+    }
+
+    /** The shell runs either a wrapper's file or a line, whose first word names the program. */
+    private static String nameOf(final List<String> command) {
+        final String program = command.get(command.get(0).equals("/bin/sh") ? 1 : 0);
+        final String path = program.equals("-c") ? command.get(2).split("\\s")[0] : program;
+        return path.substring(path.lastIndexOf('/') + 1);
     }
 
     private int await(final Process process, final String name, final Path log, final long start)
@@ -129,16 +130,9 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
                 final String latest = tail(log, start).strip();
                 final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
                 if (seconds > 0) {
-                    progress.update(
-                            "%s has run for %d s%s"
-                                    .formatted(
-                                            name,
-                                            seconds,
-                                            latest.isEmpty()
-                                                    ? ""
-                                                    : ": "
-                                                            + latest.substring(
-                                                                    latest.lastIndexOf('\n') + 1)));
+                    final String line = latest.substring(latest.lastIndexOf('\n') + 1);
+                    final String shown = line.isEmpty() ? "" : ": " + line;
+                    progress.update("%s has run for %d s%s".formatted(name, seconds, shown));
                 }
             }
             onCtrlC.keep();
@@ -165,14 +159,12 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
     }
 
     private static String causeIn(final List<String> lines) {
+        final String last = lines.isEmpty() ? "it printed nothing" : lines.get(lines.size() - 1);
         final String line =
                 CAUSES.stream()
                         .flatMap(pattern -> lines.stream().filter(pattern.asPredicate()))
                         .findFirst()
-                        .orElse(
-                                lines.isEmpty()
-                                        ? "it printed nothing"
-                                        : lines.get(lines.size() - 1));
+                        .orElse(last);
         // esbuild names the place on the next line.
         final String next =
                 lines.stream().skip(lines.indexOf(line) + 1L).findFirst().orElse("").strip();

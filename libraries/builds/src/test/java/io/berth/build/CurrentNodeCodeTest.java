@@ -154,9 +154,14 @@ class CurrentNodeCodeTest {
 
         project.offer("pnpm").write("pnpm-workspace.yaml", "packages: []");
         project.build(request);
-        assertTrue(
-                project.said.stream()
-                        .anyMatch(line -> line.matches("warning: pnpm has skipped.*binary@.*")),
-                project.said::toString);
+        // The warning must survive both the cached result and the cached installation.
+        for (final String edit : List.of("require('binary');", "require('binary'); // edited")) {
+            project.write("app.js", edit);
+            project.warnings.clear();
+            project.build(request);
+            assertTrue(
+                    project.warnings.toString().matches(".pnpm has skipped.*binary@.*"),
+                    project.warnings::toString);
+        }
     }
 }

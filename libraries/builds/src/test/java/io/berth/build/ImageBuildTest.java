@@ -82,6 +82,21 @@ class ImageBuildTest {
     }
 
     @Test
+    void shouldLoadTheResultOfAnotherBuilderUnderANewTag() throws IOException {
+        offer("docker", "test $1 = rmi && echo $2 >'%s/removed'".formatted(dir));
+        project.environment.put("BUILDX_BUILDER", "remote");
+        assertTrue(builds());
+        final String first = Files.readString(dir.resolve("arguments"));
+        assertTrue(first.contains(" --load "), first);
+
+        project.write("app.py", "22");
+        assertTrue(builds());
+        final String tag = "--tag=" + Files.readString(dir.resolve("removed")).strip() + ' ';
+        assertTrue(first.contains(tag), first);
+        assertFalse(Files.readString(dir.resolve("arguments")).contains(tag));
+    }
+
+    @Test
     void shouldBuildAndWatchOnlyWhatTheImageIsMadeOf() throws IOException {
         offer("docker", "");
         project.write(".dockerignore", "\uFEFFlogs\r\n!logs/kept\r\nDockerfile\r\n");

@@ -48,6 +48,7 @@ final class Project implements BuildProgress {
     final Path cache;
     final Map<String, String> environment = new HashMap<>();
     final List<String> said = new ArrayList<>();
+    final List<String> warnings = new ArrayList<>();
     Set<String> layerFiles = Set.of();
     String architecture = Builder.ownArchitecture();
     boolean hasUnknownLayers;
@@ -126,7 +127,10 @@ final class Project implements BuildProgress {
     Archive build(final BuildRequest request) throws IOException {
         final Map<Path, String> before = state();
         try {
-            return job(request).orElseThrow().run();
+            final Builder.Job job = job(request).orElseThrow();
+            final Archive result = job.run();
+            warnings.addAll(job.warnings());
+            return result;
         } catch (final BuildFailure failure) {
             failure.addSuppressed(new AssertionError(failure.output()));
             throw failure;

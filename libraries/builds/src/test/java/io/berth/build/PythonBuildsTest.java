@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -160,7 +161,7 @@ class PythonBuildsTest {
         project.offer("uv");
         final BuildRequest request = writeMember("{index = 'own'}", true);
         project.build(request);
-        assertFalse(project.said.toString().contains("warning"), project.said::toString);
+        assertEquals(List.of(), project.warnings);
 
         final Path manifest = project.root.resolve("api/pyproject.toml");
         Files.writeString(
@@ -168,7 +169,7 @@ class PythonBuildsTest {
                 Files.readString(manifest)
                         .replace("dependencies = [", "dependencies = ['added', "));
         project.build(request);
-        assertHas(project.said.toString(), "run 'uv lock'");
+        assertHas(project.warnings.toString(), "run 'uv lock'");
     }
 
     /** Serves a public and a private index that both have "billing", and returns the latter. */
@@ -211,6 +212,89 @@ class PythonBuildsTest {
                         "UV_NO_CACHE", "1",
                         "UV_PYTHON_DOWNLOADS", "never"));
         return url + "/private";
+    }
+
+    /** The lock has the private package, although the public index has one of the same name. */
+    private BuildRequest writeExportable(final String tool) throws Exception {
+        final String url = serveIndexes().replace("//", "//ann:dummy@");
+        final String open = project.environment.get("UV_DEFAULT_INDEX");
+        if (tool.equals("poetry")) {
+            project.write(
+                    "pyproject.toml",
+                    """
+    [tool.poetry]
+    package-mode = false
+    source = [{name = 'open', url = '%s'}, {name = 'own', url = '%s', priority = 'explicit'}]
+    dependencies = {python = '>=3.8', billing = {version = '1.0', source = 'own'}}
+    """
+                            .formatted(open, url));
+        } else {
+            project.write(
+                    "Pipfile",
+                    """
+    [[source]]
+    name = 'own'
+    url = '%s'
+    verify_ssl = false
+    [packages]
+    billing = '==1.0'
+    """
+                            .formatted(url));
+        }
+        // No tool may turn to the real public index.
+        project.environment.put("PIP_INDEX_URL", open);
+        project.environment.put("HTTPS_PROXY", open);
+        project.environment.put("VIRTUALENV_NO_SEED", "1");
+        // Debian's Pipenv locks only with the system's Python and its packages.
+        project.environment.put(
+                "PIPENV_PYTHON", Path.of("/usr/bin/python3").toRealPath().toString());
+        project.environment.put("PYENV_ROOT", wheels.toString());
+        project.environment.put("VIRTUALENV_SYSTEM_SITE_PACKAGES", "1");
+        project.environment.put("POETRY_VIRTUALENVS_CREATE", "false");
+        project.write("app.py", "import billing");
+        return project.request(".", "python3.13", "app.py");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"poetry, uv, poetry.lock", "poetry, pip3, poetry.lock", "pipenv, uv, Pipfile.lock"})
+    void shouldInstallWhatPoetryOrPipenvHasLocked(
+            final String tool, final String installer, final String lock) throws Exception {
+        project.offer(tool, installer);
+        final BuildRequest request = writeExportable(tool);
+        project.runIn(project.root, tool, "lock");
+
+        assertEquals("private", project.run(project.build(request), "python3", "-S", "app.py"));
+        assertEquals(List.of(), project.warnings);
+        assertEquals(
+                " from " + project.root.resolve(lock), project.job(request).orElseThrow().origin());
+
+        project.isForced = true;
+        wheel(wheels.resolve("private/billing"), "billing", "py3-none-any", "", "forged");
+        project.environment.put("PIP_NO_CACHE_DIR", "1");
+        assertHas(
+                assertThrows(BuildFailure.class, () -> project.build(request))
+                        .output()
+                        .toLowerCase(Locale.ROOT),
+                "hash");
+    }
+
+    @Test
+    void shouldSayOnEachDeploymentThatALockIsNotUsedWithoutPoetry() throws Exception {
+        project.offer("uv").write("pyproject.toml", "project.dependencies = ['pure']");
+        project.write("poetry.lock", "");
+        project.write("app.py", "import pure");
+        project.architecture = RuntimeLabels.X86;
+        final BuildRequest request = project.request(".", "python3.13", "app.py");
+        assertEquals(
+                "py3-none-any", project.run(project.build(request), "python3", "-S", "app.py"));
+
+        final Builder.Job again = project.job(request).orElseThrow();
+        assertTrue(again.cached().isPresent());
+        assertHas(
+                again.warnings().toString(),
+                "poetry.lock is not used",
+                "poetry is not on the PATH");
+        assertEquals("", again.origin());
     }
 
     @AfterEach
@@ -338,7 +422,7 @@ class PythonBuildsTest {
     }
 
     private Optional<String> warningOf(final BuildRequest request) throws IOException {
-        return project.job(request).orElseThrow().warning();
+        return project.job(request).orElseThrow().warnings().stream().findFirst();
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -56,6 +57,12 @@ class RecipesTest {
                     """
                     nodejs22.x | app.js    | app.js & package.json={"devDependencies":{"a":"1"}}                          | none
                     nodejs22.x | app.js    | app.js & package.json={"dependencies":{"a":"1"}} & node_modules/a/index.js   | npm, ALWAYS
+                    nodejs22.x | app.js | app.js & package.json={"devDependencies":{"a":"1"}} & node_modules/a/index.js | npm, ALWAYS
+                    nodejs22.x | app.js | app.js & package.json={"optionalDependencies":{"a":"1"}} | npm, ALWAYS
+                    python3.12 | app.py | app.py=import a_b & Pipfile=[packages]\\na-b = "*" | pipenv, IF_UNAVAILABLE
+                    python3.12 | app.py | app.py & pyproject.toml=[tool.poetry.dependencies]\\npython = "3"\\na = "1" | poetry, ALWAYS
+                    python3.12 | app.py | app.py & pyproject.toml=[tool.poetry.dependencies]\\npython = "3" | none
+                    python3.12 | app.py | app.py & requirements.txt=a & Pipfile=[packages]\\na = "*" | uv or pip, ALWAYS
                     nodejs22.x | app.js    | app.js & package.json={broken                                                | none
                     nodejs22.x | app.js    | app.js=require('own') & package.json={"dependencies":{"a":"1"}} & node_modules/own/index.js | npm, ALWAYS
                     nodejs22.x | app.js    | app.js & app.ts                                                              | esbuild, IF_UNAVAILABLE
@@ -101,6 +108,62 @@ class RecipesTest {
                 expected, choiceFor(project.request("fn", runtime, handler, Project.method(""))));
         assertEquals(
                 "none", choiceFor(project.request("fn", runtime, handler, BuildSettings.NONE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "nodejs22.x|app.js|app.ts & app.js|app.js|esbuild",
+                "java21|A.class|pom.xml & src/main/java/A.java & target/a.jar|target/a.jar|Maven",
+                "provided|bootstrap|go.mod & main.go=package main & bootstrap=ELF|bootstrap|Go"
+            })
+    void shouldNameAnOwnResultThatItKeepsAndBuildItOnRequest(
+            final String runtime,
+            final String handler,
+            final String files,
+            final String result,
+            final String tool)
+            throws IOException {
+        write(files);
+        final BuildRequest request = project.request("fn", runtime, handler);
+        final Builder builder = new Builder(project.cache, Map.of(), project, false);
+        assertEquals(Optional.empty(), builder.jobFor(request));
+        assertEquals(
+                List.of(project.root.resolve("fn/" + result).toString()), builder.ownResults());
+
+        final Builder forced = new Builder(project.cache, Map.of(), project, true);
+        forced.ignoreOwnResults();
+        final Builder.Job job = forced.jobFor(request).orElseThrow();
+        assertTrue(job.title().endsWith(" with " + tool), job::title);
+        assertEquals(List.of(), forced.ownResults());
+        assertTrue(job.isDispensable(assertThrows(BuildFailure.class, job::check), false));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "python3.12|setup.py=setup(install_requires=[a])|requirements.txt",
+                "python3.12|pdm.lock|requirements.txt",
+                "python3.12|pyproject.toml=[project]\\ndynamic = [\"dependencies\"]|requirements.txt",
+                "nodejs22.x|bun.lock|package-lock.json",
+                "ruby3.3|Gemfile=gem \"a\"|vendor/bundle"
+            })
+    void shouldWarnOfAListOfPackagesThatNoToolReads(
+            final String runtime, final String file, final String replacement) throws IOException {
+        write(file);
+        final BuildRequest request = project.request("fn", runtime, "app.py");
+        assertTrue(
+                new Builder(project.cache, Map.of(), project, false)
+                        .warningOf(request)
+                        .orElseThrow()
+                        .contains(file.split("=")[0] + ": make " + replacement));
+
+        write(replacement);
+        assertEquals(
+                Optional.empty(),
+                new Builder(project.cache, Map.of(), project, false).warningOf(request));
     }
 
     @Test

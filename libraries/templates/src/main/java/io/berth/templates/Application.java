@@ -5,6 +5,7 @@ import io.berth.routes.Site;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * What a template asks for, with every reference resolved. Names are those in the cluster.
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param missing the values that must be given before the application can be deployed. Until then,
  *     what depends on them has a placeholder or is absent.
  * @param files the files that were read, starting with the template.
+ * @param step the project's own build step, or null.
  */
 public record Application(
         String name,
@@ -27,10 +29,27 @@ public record Application(
         Map<String, String> outputs,
         List<Omission> omissions,
         List<MissingValue> missing,
-        List<Path> files) {
+        List<Path> files,
+        BuildStep step) {
 
     /** Returns whether everything that affects the application's behaviour can be deployed. */
     public boolean isComplete() {
         return missing.isEmpty() && omissions.stream().noneMatch(Omission::matters);
+    }
+
+    Application withCode(final UnaryOperator<CodeSpec> change) {
+        return new Application(
+                name,
+                functions.stream().map(one -> one.withCode(change.apply(one.code()))).toList(),
+                layers.stream().map(one -> one.withCode(change.apply(one.code()))).toList(),
+                sites,
+                schedules,
+                mappings,
+                queues,
+                outputs,
+                omissions,
+                missing,
+                files,
+                step);
     }
 }

@@ -34,6 +34,26 @@ public record BuildSettings(
     /** The option with the WSGI application that {@code serverless-wsgi} serves. */
     public static final String WSGI_APP = "app";
 
+    /**
+     * The option with the tools, such as {@code poetry}, whose locks come before any other list.
+     */
+    public static final String EXPORTERS = "exporters";
+
+    /** The option with the arguments of {@code poetry export} that select groups. */
+    public static final String POETRY_GROUPS = "poetryGroups";
+
+    /** The option with a line for each directory of packages, relative to the code. */
+    public static final String VENDORS = "vendor";
+
+    /** The option that is present if a layer has the packages that the project lists. */
+    public static final String NO_PACKAGES = "noPackages";
+
+    /** The option that is present if each TypeScript module becomes a file of its own. */
+    public static final String KEEP_MODULES = "keepModules";
+
+    /** The options of {@code make} whose values are paths. */
+    public static final List<String> PATHS = List.of(CONTEXT_PATH, WORKING_DIRECTORY, PROJECT_ROOT);
+
     /** The files decide whether and how they are built. */
     public static final BuildSettings INFERRED =
             new BuildSettings("", "", Bundling.OWN_CODE, Map.of());

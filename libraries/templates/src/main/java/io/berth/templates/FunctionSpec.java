@@ -82,4 +82,30 @@ public record FunctionSpec(
     public boolean isImage() {
         return imageConfig != null;
     }
+
+    FunctionSpec withCode(final CodeSpec other) {
+        return new FunctionSpec(
+                position,
+                id,
+                name,
+                description,
+                runtime,
+                handler,
+                other,
+                memoryMb,
+                timeoutS,
+                storageMb,
+                environment,
+                layers,
+                reservedConcurrency,
+                logging,
+                allowsRecursion,
+                tags,
+                aliases,
+                urls,
+                invokeConfigs,
+                deadLetterTarget,
+                region,
+                imageConfig);
+    }
 }

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
  * @param brokerOfRegion finds the tenant's SQS broker. It is asked only if a queue is to be
  *     created.
  * @param leftOut the reasons for which functions cannot get their images, by logical ID.
+ * @param rebuilds whether the sources count even if another tool has built them since.
  */
 public record Inputs(
         String tenant,
@@ -30,7 +31,8 @@ public record Inputs(
         UnaryOperator<String> urlOfHost,
         Set<String> secrets,
         Function<String, QueueBroker> brokerOfRegion,
-        Map<String, String> leftOut) {
+        Map<String, String> leftOut,
+        boolean rebuilds) {
     /** Creates inputs that know of no secret, and assume a broker. */
     public Inputs(
             final String tenant,
@@ -50,6 +52,7 @@ public record Inputs(
                 urlOfHost,
                 Set.of(),
                 any -> QueueBroker.ASSUMED,
-                Map.of());
+                Map.of(),
+                false);
     }
 }

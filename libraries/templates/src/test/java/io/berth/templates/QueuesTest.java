@@ -41,7 +41,8 @@ class QueuesTest {
                 host -> host,
                 Set.of(),
                 brokers,
-                Map.of());
+                Map.of(),
+                false);
     }
 
     private static Application read(final String template, final Inputs inputs) {

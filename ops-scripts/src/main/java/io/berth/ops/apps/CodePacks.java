@@ -21,9 +21,11 @@ import io.berth.ops.code.EntryPoint;
 import io.berth.ops.code.LocalBuilds;
 import io.berth.ops.code.LocalCode;
 import io.berth.templates.Application;
+import io.berth.templates.BuildStep;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.LayerSpec;
+import io.berth.templates.Position;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -58,7 +60,14 @@ final class CodePacks implements AutoCloseable {
     private Path scratch;
 
     CodePacks(final BuildOptions options, final Output output) {
-        builds = new LocalBuilds(options, output);
+        this(options, output, System.getenv());
+    }
+
+    CodePacks(
+            final BuildOptions options,
+            final Output output,
+            final Map<String, String> environment) {
+        builds = new LocalBuilds(options, output, environment);
         mayBuild = !options.isOff();
         images = new ImagePacks(builds, mayBuild, output);
     }
@@ -95,7 +104,7 @@ final class CodePacks implements AutoCloseable {
         for (final FunctionSpec function : application.functions()) {
             if (problems.isEmpty()) {
                 attempt(
-                        function.code(),
+                        function.code().position(),
                         "function " + function.name(),
                         () -> images.store(function));
             }
@@ -124,12 +133,34 @@ final class CodePacks implements AutoCloseable {
         List.of(problems, warnings, withoutHandler, unchecked).forEach(Collection::clear);
         List.of(functions, layers).forEach(Map::clear);
         builds.resetReport();
+        final BuildStep step = application.step();
+        if (step == null) {
+            packEach(application);
+        } else {
+            attempt(step.position(), "the build step", () -> packAfter(step, application));
+        }
+    }
+
+    private void packAfter(final BuildStep step, final Application application) throws IOException {
+        final List<BuildRequest> requests = new ArrayList<>();
+        application.layers().forEach(layer -> requests.add(requestOf(layer, architecture)));
+        application.functions().stream()
+                .filter(function -> !isPlaceholder(function.runtime()))
+                .forEach(function -> requests.add(requestOf(function, Set.of(), architecture)));
+        requests.removeIf(Objects::isNull);
+        builds.resolve(step, requests, mayRun)
+                .ifPresentOrElse(
+                        copy -> packEach(step.movedTo(copy, application)),
+                        () -> unchecked.add("the code, because the build step has not run yet"));
+    }
+
+    private void packEach(final Application application) {
         for (final LayerSpec layer : application.layers()) {
-            attempt(layer.code(), "layer " + layer.name(), () -> pack(layer));
+            attempt(layer.code().position(), "layer " + layer.name(), () -> pack(layer));
         }
         for (final FunctionSpec function : application.functions()) {
             attempt(
-                    function.code(),
+                    function.code().position(),
                     "function " + function.name(),
                     function.isImage()
                             ? () -> packImage(application, function)
@@ -246,6 +277,9 @@ final class CodePacks implements AutoCloseable {
             final Application application, final BuildOptions options) {
         final Map<Object, ChangeWatch.Scan> scans = new HashMap<>();
         final String any = Builder.ownArchitecture();
+        if (application.step() != null && !options.isOff()) {
+            scans.put(application.step(), LocalBuilds.scanOf(application.step()));
+        }
         for (final LayerSpec layer : application.layers()) {
             addScan(scans, layer.code(), false, requestOf(layer, any), options);
         }
@@ -300,7 +334,9 @@ final class CodePacks implements AutoCloseable {
     }
 
     List<String> warnings() {
-        return Stream.concat(builds.warnings().stream(), warnings.stream()).toList();
+        return Stream.concat(builds.warnings().stream(), warnings.stream())
+                .map(builds::reworded)
+                .toList();
     }
 
     /** Returns the zips of a function and then of its layers, or none if one is not packed. */
@@ -339,13 +375,14 @@ final class CodePacks implements AutoCloseable {
         return function.runtime().startsWith("java");
     }
 
-    private void attempt(final CodeSpec code, final String subject, final Step packing) {
+    private void attempt(final Position position, final String subject, final Step packing) {
         try {
             packing.run();
         } catch (final IOException | BadCode ex) {
             final String file =
                     ex instanceof FileSystemException known ? known.getFile() + ": " : "";
-            problems.add(code.position() + ": " + subject + ": " + file + Errors.reason(ex));
+            problems.add(
+                    builds.reworded(position + ": " + subject + ": " + file + Errors.reason(ex)));
             // Nothing will be deployed, so further builds would only delay the report.
             mayRun = false;
         }
@@ -435,6 +472,7 @@ final class CodePacks implements AutoCloseable {
     @Override
     public void close() {
         images.close();
+        builds.close();
         FileTrees.discard(scratch);
     }
 }

@@ -98,6 +98,7 @@ public final class DeployCommand extends AppCommand {
         tenant(); // Rejects an invalid name before anything starts.
         hosts.check(connection, output);
         safeguards.check();
+        source.rebuild(builds.rebuilds());
         safeguards.skipsRollouts |= watches;
         local = new LocalStart(connection, new Output(output.err(), output.err()));
         try (Cleanup last = new Cleanup("berth-deploy-end", this::tellOfCluster)) {

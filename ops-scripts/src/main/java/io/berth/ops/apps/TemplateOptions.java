@@ -79,8 +79,15 @@ final class TemplateOptions {
             description = "Forget the parameters and the region of earlier deployments.")
     private boolean resets;
 
+    private boolean rebuilds;
+
+    /** Makes the sources count even if another tool has built them since. */
+    void rebuild(final boolean isWanted) {
+        rebuilds = isWanted;
+    }
+
     Path template() {
-        return Templates.find(path);
+        return Templates.find(path, rebuilds);
     }
 
     boolean isNamed() {
@@ -154,7 +161,8 @@ final class TemplateOptions {
                         urlOfHost,
                         secrets,
                         brokers,
-                        leftOut));
+                        leftOut,
+                        rebuilds));
     }
 
     private static String stripped(final String text) {

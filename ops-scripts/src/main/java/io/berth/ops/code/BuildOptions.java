@@ -12,18 +12,25 @@ public final class BuildOptions {
 
     @Option(
             names = "--rebuild",
-            description = "Build again without cached results and installed packages.")
+            description =
+                    "Build from the sources, without cached results, installed packages and the results of other tools.")
     private boolean isForced;
+
+    private boolean hasForced;
 
     public boolean isOff() {
         return isOff;
     }
 
+    public boolean rebuilds() {
+        return isForced;
+    }
+
     /** Returns true at most once, so that {@code --watch} rebuilds only at its start. */
     boolean takeForced() {
         Checks.check(!isOff || !isForced, "--no-build and --rebuild exclude each other");
-        final boolean wasForced = isForced;
-        isForced = false;
-        return wasForced;
+        final boolean isFirst = !hasForced;
+        hasForced = true;
+        return isForced && isFirst;
     }
 }

@@ -5,12 +5,14 @@ import io.berth.build.BuildProgress;
 import io.berth.build.BuildRequest;
 import io.berth.build.Builder;
 import io.berth.build.ImageBuild;
+import io.berth.build.StepBuild;
 import io.berth.code.Archive;
 import io.berth.code.BadCode;
 import io.berth.config.UserFiles;
 import io.berth.image.ResolvedImage;
 import io.berth.ops.cli.Output;
 import io.berth.ops.output.ProgressLine;
+import io.berth.templates.BuildStep;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.SourceTimes;
 import io.berth.text.PlainText;
@@ -24,10 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
 /** Runs the builds of one command, and collects what the user should know about them. */
-public final class LocalBuilds {
+public final class LocalBuilds implements AutoCloseable {
     private static final int LINE_WIDTH = 78;
 
     private final BuildOptions options;
@@ -39,6 +41,9 @@ public final class LocalBuilds {
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<BadCode> shown = new HashSet<>();
     private boolean isStartChecked = true;
+    private StepBuild step;
+    private BadCode failureOfStep;
+    private boolean hasStepRun;
 
     /**
      * What is to be deployed.
@@ -52,15 +57,29 @@ public final class LocalBuilds {
     }
 
     public LocalBuilds(final BuildOptions options, final Output output) {
+        this(options, output, System.getenv());
+    }
+
+    public LocalBuilds(
+            final BuildOptions options,
+            final Output output,
+            final Map<String, String> environment) {
         this.options = options;
         this.output = output;
         progress = new Output(output.err(), output.err()).progress();
         builder =
-                new Builder(cacheDirectory(), System.getenv(), new Display(), options.takeForced());
+                new Builder(
+                        cacheDirectory(environment),
+                        environment,
+                        new Display(),
+                        options.takeForced());
+        if (options.rebuilds()) {
+            builder.ignoreOwnResults();
+        }
     }
 
-    private static Path cacheDirectory() {
-        final Path chosen = UserFiles.path(System.getenv("BERTH_BUILD_CACHE"));
+    private static Path cacheDirectory(final Map<String, String> environment) {
+        final Path chosen = UserFiles.path(environment.get("BERTH_BUILD_CACHE"));
         return (chosen == null ? UserFiles.cacheDirectory().resolve("builds") : chosen)
                 .toAbsolutePath();
     }
@@ -77,8 +96,8 @@ public final class LocalBuilds {
      */
     public Outcome resolve(final BuildRequest request, final boolean mayRun) throws IOException {
         final Optional<Builder.Job> found = builder.jobFor(request);
+        builder.warningOf(request).ifPresent(warnings::add);
         if (found.isEmpty()) {
-            builder.warningOf(request).ifPresent(warnings::add);
             return Outcome.UNBUILT;
         }
         final Builder.Job job = found.get();
@@ -88,7 +107,7 @@ public final class LocalBuilds {
             }
             return Outcome.UNBUILT;
         }
-        job.warning().ifPresent(warnings::add);
+        warnings.addAll(job.warnings());
         try {
             if (!mayRun && job.cached().isEmpty()) {
                 job.check();
@@ -96,6 +115,7 @@ public final class LocalBuilds {
                 return Outcome.PENDING;
             }
             final Archive archive = job.run();
+            warnings.addAll(job.warnings());
             states.merge(
                     job.title(),
                     job.hasRun() ? "built" + job.origin() : "unchanged",
@@ -112,6 +132,91 @@ public final class LocalBuilds {
             showOutputOf(failure);
             throw failure;
         }
+    }
+
+    /**
+     * Runs a project's own step if it needs that, or throws {@link BadCode}. Returns the directory
+     * that has its results until this is closed, or nothing if it is needed but may not run.
+     *
+     * @param requests the code of the project, whose sources may lie outside the step's directory.
+     */
+    public Optional<Path> resolve(
+            final BuildStep named, final List<BuildRequest> requests, final boolean mayRun)
+            throws IOException {
+        if (options.isOff()) {
+            warnings.add(
+                    "'%s' has not run: if the code needs it, omit --no-build"
+                            .formatted(named.command()));
+            return Optional.of(named.directory());
+        }
+        if (step == null) {
+            step = builder.jobFor(named, sourcesOf(requests));
+        }
+        if (failureOfStep == null && !mayRun && !step.isCurrent()) {
+            states.put(step.title(), "will be built");
+            return Optional.empty();
+        }
+        try {
+            if (failureOfStep != null) {
+                throw failureOfStep;
+            }
+            hasStepRun |= !step.isCurrent();
+            warnings.addAll(step.run());
+            states.put(step.title(), hasStepRun ? "built" : "unchanged");
+            return Optional.of(step.copyOf(named.directory()));
+        } catch (final BadCode failure) {
+            failureOfStep = failure;
+            progress.clear();
+            states.put(step.title(), "failed");
+            showOutputOf(failure);
+            throw failure;
+        }
+    }
+
+    /** A builder of its own keeps what it learns of the unbuilt project out of the report. */
+    private static List<Path> sourcesOf(final List<BuildRequest> requests) throws IOException {
+        final Builder reader = new Builder(cacheDirectory(System.getenv()), Map.of(), null, false);
+        final List<Path> sources = new ArrayList<>();
+        for (final BuildRequest request : requests) {
+            try {
+                final Optional<Builder.Job> job = reader.jobFor(request);
+                sources.addAll(job.isPresent() ? job.get().sources() : List.of());
+            } catch (final BadCode madeByTheStep) {
+                // The build reports whatever the step leaves wrong.
+            }
+        }
+        return sources;
+    }
+
+    /** Returns a scan that notices a change in the directory of a build step. */
+    public static ChangeWatch.Scan scanOf(final BuildStep step) {
+        return () -> Builder.stampsOf(List.of(step.directory()), cacheDirectory(System.getenv()));
+    }
+
+    /** Returns a text with the project's own paths in place of those in the copy of its step. */
+    public String reworded(final String text) {
+        if (step == null) {
+            return text;
+        }
+        final Path here = Path.of("").toAbsolutePath();
+        return text.replace(step.copyOf(here) + "/", "")
+                .replace(step.copyOf(here.getRoot()).toString(), "");
+    }
+
+    /** Returns a line for each result of the user's own build that is deployed. */
+    public List<String> doubts() {
+        return builder.ownResults().stream()
+                .filter(any -> !options.isOff())
+                .map(
+                        file ->
+                                file
+                                        + ": kept, because no source is newer; Berth cannot tell whether it is current, and --rebuild builds it")
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(step);
     }
 
     /** Files that lack nothing deploy offline without a warning. */
@@ -151,18 +256,17 @@ public final class LocalBuilds {
 
     private void showOutputOf(final BadCode failure) {
         if (failure instanceof BuildFailure known && shown.add(failure)) {
-            output.tell(known.output().indent(2));
+            output.tell(reworded(known.output()).indent(2));
         }
     }
 
     /** Returns a line for each build, with its state. */
     public List<String> lines() {
-        return Stream.concat(
-                        states.entrySet().stream().map(one -> one.getKey() + ": " + one.getValue()),
-                        imageStates.entrySet().stream()
-                                .map(one -> one.getKey().title() + ": " + one.getValue()))
-                .distinct()
-                .toList();
+        final List<String> lines = new ArrayList<>();
+        states.forEach((title, state) -> lines.add(title + ": " + state));
+        imageStates.forEach((build, state) -> lines.add(build.title() + ": " + state));
+        lines.addAll(doubts());
+        return lines.stream().map(this::reworded).distinct().toList();
     }
 
     public List<String> warnings() {
@@ -186,7 +290,7 @@ public final class LocalBuilds {
         if (options.isOff()) {
             return unbuilt;
         }
-        final Path cache = cacheDirectory();
+        final Path cache = cacheDirectory(System.getenv());
         final List<Path> sources = new ArrayList<>(List.of(request.path()));
         try {
             final Optional<Builder.Job> job =
@@ -217,7 +321,7 @@ public final class LocalBuilds {
     private final class Display implements BuildProgress {
         @Override
         public void announce(final String line) {
-            progress.event(PlainText.printable(line));
+            progress.event(PlainText.printable(reworded(line)));
         }
 
         @Override

@@ -255,6 +255,7 @@ public final class RunCommand extends ReportingCommand {
                     code.toString().isEmpty()
                             ? null
                             : local.resolve(buildRequest(), true).archive();
+            local.doubts().forEach(output::tell);
             local.warnings().forEach(output::warn);
             return result == null ? code : result.file();
         } catch (final IOException | BadCode ex) {

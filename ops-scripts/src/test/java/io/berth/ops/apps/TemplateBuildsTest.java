@@ -214,6 +214,60 @@ class TemplateBuildsTest implements BuildProgress {
     }
 
     @Test
+    void shouldKeepEachModuleInPlaceForThePluginOfTypeScriptUnlessAnAliasNeedsTheBundle()
+            throws IOException {
+        offerEsbuild();
+        write("serverless.yml", SERVICE + "plugins: [serverless-plugin-typescript]");
+        write("src/a.ts", "export {page as handler} from './mail/render';");
+        write("src/mail/render.ts", "export const page = (): string => __dirname;");
+        final Map<String, String> files = filesOf(firstJob().orElseThrow().run());
+        assertEquals(Set.of("src/a.js", "src/mail/render.js"), files.keySet());
+        assertTrue(files.get("src/a.js").contains("require(\"./mail/render\")"));
+
+        write("tsconfig.json", "{\"compilerOptions\": {\"paths\": {\"@/*\": [\"./src/*\"]}}}");
+        write("src/a.ts", "export {page as handler} from '@/mail/render';");
+        final Builder.Job job = firstJob().orElseThrow();
+        assertTrue(filesOf(job.run()).get("src/a.js").contains("__dirname"));
+        assertTrue(job.warnings().get(0).contains("path aliases"));
+    }
+
+    @Test
+    void shouldDeployTheVendorDirectoryBesideAModule() throws IOException {
+        write(
+                "serverless.yml",
+                """
+   service: shop
+   provider: {name: aws, runtime: python3.12}
+   plugins: [serverless-python-requirements]
+   package: {individually: true}
+   functions: {a: {handler: app.handler, module: orders, vendor: ./own}}
+   """);
+        write("orders/app.py", "");
+        for (final String text : List.of("first", "second")) {
+            write("own/rates.py", text);
+            assertEquals(
+                    Map.of("app.py", "", "rates.py", text),
+                    filesOf(firstJob().orElseThrow().run()));
+        }
+    }
+
+    @Test
+    void shouldBuildTheGoProgramThatEachHandlerNames() throws IOException {
+        write(
+                "serverless.yml",
+                SERVICE.replace("nodejs22.x", "go1.x").replaceAll("src/(.).handler", "bin/$1"));
+        write("go.mod", "");
+        write("main.go", "package main");
+        write("cmd/b/main.go", "package main");
+
+        final List<FunctionSpec> functions = read().functions();
+        assertTrue(
+                jobOf(builder(), functions.get(0)).orElseThrow().title().endsWith("shop with Go"));
+        assertTrue(
+                jobOf(builder(), functions.get(1)).orElseThrow().title().endsWith("cmd/b with Go"));
+    }
+
+    @Test
     void shouldBuildAgainForEachPackedFileAndForNoExcludedOne() throws IOException {
         write("serverless.yml", SERVICE + "package: {patterns: ['!*.log']}");
         write("package.json", "{\"dependencies\": {\"inside\": \"1\"}}");

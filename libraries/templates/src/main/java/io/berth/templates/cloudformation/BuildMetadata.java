@@ -24,11 +24,7 @@ final class BuildMetadata {
         final String method = metadata.get("BuildMethod").text("").strip();
         final Property properties = metadata.get("BuildProperties");
         final Map<String, String> options = new HashMap<>();
-        for (final String key :
-                List.of(
-                        BuildSettings.CONTEXT_PATH,
-                        BuildSettings.WORKING_DIRECTORY,
-                        BuildSettings.PROJECT_ROOT)) {
+        for (final String key : BuildSettings.PATHS) {
             if (metadata.has(key)) {
                 options.put(key, TemplateFiles.pathOf(metadata.get(key).use().node()).toString());
             }

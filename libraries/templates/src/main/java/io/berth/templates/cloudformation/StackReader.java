@@ -118,7 +118,8 @@ public final class StackReader {
                 outputs,
                 List.copyOf(omissions),
                 List.copyOf(missing.values()),
-                stack.files().all());
+                stack.files().all(),
+                null);
     }
 
     /** A mistyped section is refused, as by CloudFormation, because it could hold a protection. */

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.berth.routes.HostNames;
+import io.berth.templates.BuildStep;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;
 import io.berth.templates.SourceTimes;
 import io.berth.templates.TemplateException;
 import io.berth.templates.document.Documents;
+import io.berth.templates.document.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Knows where SAM, the CDK and the Serverless Framework keep their files in a project. */
@@ -35,10 +38,12 @@ final class Projects {
 
     private Projects() {}
 
-    static Path templateIn(final Path directory) {
+    static Path templateIn(final Path directory, final boolean rebuilds) {
         final Optional<Path> source = first(directory, SAM_NAMES);
         final Path built = directory.resolve(BUILT);
-        if (Files.isRegularFile(built) && source.filter(one -> isOutdated(built, one)).isEmpty()) {
+        if (Files.isRegularFile(built)
+                && source.filter(one -> isOutdated(built, one) || rebuilds && isBuildable(one))
+                        .isEmpty()) {
             return built;
         }
         return source.or(() -> first(directory, SERVERLESS_NAMES))
@@ -50,14 +55,38 @@ final class Projects {
     }
 
     private static boolean isOutdated(final Path built, final Path template) {
-        return sourcesOf(template).anyMatch(source -> SourceTimes.isOutdated(built, source));
+        // The sources of a build step are unknown.
+        return isBuildable(template) && contentOf(template).at("/Metadata/Berth").isObject()
+                || sourcesOf(template).anyMatch(source -> SourceTimes.isOutdated(built, source));
+    }
+
+    private static JsonNode contentOf(final Path template) {
+        try {
+            return Documents.parse(template, Documents.text(template)).toJson();
+        } catch (final TemplateException reportedWhenItIsRead) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static boolean isBuildable(final Path template) {
+        return !needsSam(contentOf(template));
+    }
+
+    /**
+     * Returns the template's own build step, which the output of {@code sam build} does not need.
+     */
+    static BuildStep stepOf(final Node root, final Consumer<Omission> omissions) {
+        return root.get("Metadata").has("Berth")
+                        && !root.position().file().toAbsolutePath().normalize().endsWith(BUILT)
+                ? BuildStep.in(root.get("Metadata").get("Berth"), value -> value, omissions)
+                : null;
     }
 
     /** Returns a template and the code that it names, as far as that needs no evaluation. */
     private static Stream<Path> sourcesOf(final Path template) {
         final Set<Path> paths = new LinkedHashSet<>(List.of(template));
         try {
-            final JsonNode root = Documents.parse(template, Documents.text(template)).toJson();
+            final JsonNode root = contentOf(template);
             if (needsSam(root)) {
                 return Stream.of(template);
             }
@@ -74,7 +103,7 @@ final class Projects {
                         .filter(Objects::nonNull)
                         .forEach(path -> paths.add(template.resolveSibling(path)));
             }
-        } catch (final TemplateException | InvalidPathException ignored) {
+        } catch (final InvalidPathException ignored) {
             // The error is reported when the template is read.
         }
         return paths.stream().map(path -> path.toString().isEmpty() ? Path.of(".") : path);
@@ -158,7 +187,22 @@ final class Projects {
                     new Omission(
                             new Position(built, 0),
                             "the output of sam build",
-                            "it is older than the template or the sources, so Berth starts from those; to deploy it, name this file",
+                            "it may be older than the template or the sources, so Berth starts from those; to deploy it, name this file",
+                            false));
+        }
+        if (template.toAbsolutePath().normalize().endsWith(BUILT)) {
+            final boolean canRebuild =
+                    first(directoryOf(template), SAM_NAMES)
+                            .filter(Projects::isBuildable)
+                            .isPresent();
+            omissions.add(
+                    new Omission(
+                            new Position(template, 0),
+                            "the sources",
+                            "Berth deploys the output of sam build, and cannot tell whether it is current: "
+                                    + (canRebuild
+                                            ? "to build the sources, give their directory and --rebuild"
+                                            : "run 'sam build' after each change"),
                             false));
         }
         syntaxErrorIn(directoryOf(template).resolve(SAM_CONFIG)).ifPresent(omissions::add);

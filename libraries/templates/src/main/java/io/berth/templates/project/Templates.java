@@ -1,6 +1,7 @@
 package io.berth.templates.project;
 
 import io.berth.templates.Application;
+import io.berth.templates.BuildStep;
 import io.berth.templates.Inputs;
 import io.berth.templates.Omission;
 import io.berth.templates.Position;
@@ -25,7 +26,15 @@ public final class Templates {
      * directory.
      */
     public static Path find(final Path path) {
-        return Files.isDirectory(path) ? Projects.templateIn(path) : path;
+        return find(path, false);
+    }
+
+    /**
+     * Like {@link #find(Path)}. With {@code rebuilds}, it passes over the output of {@code sam
+     * build}.
+     */
+    public static Path find(final Path path, final boolean rebuilds) {
+        return Files.isDirectory(path) ? Projects.templateIn(path, rebuilds) : path;
     }
 
     /** Returns whether the template is a file of the Serverless Framework, which has stages. */
@@ -57,10 +66,12 @@ public final class Templates {
                         inputs.urlOfHost(),
                         inputs.secrets(),
                         inputs.brokerOfRegion(),
-                        inputs.leftOut());
+                        inputs.leftOut(),
+                        inputs.rebuilds());
         final Application read = StackReader.read(root, named, Map.of());
         final List<Omission> omissions = new ArrayList<>(Projects.omissionsOf(template));
         omissions.addAll(read.omissions());
+        final BuildStep step = Projects.stepOf(root, omissions::add);
         return new Application(
                 read.name(),
                 read.functions(),
@@ -72,6 +83,7 @@ public final class Templates {
                 read.outputs(),
                 List.copyOf(omissions),
                 read.missing(),
-                read.files());
+                read.files(),
+                step);
     }
 }

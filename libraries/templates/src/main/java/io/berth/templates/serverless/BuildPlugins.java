@@ -2,6 +2,7 @@ package io.berth.templates.serverless;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.berth.templates.BuildSettings;
+import io.berth.templates.BuildStep;
 import io.berth.templates.EsbuildFlags;
 import io.berth.templates.document.Node;
 import java.util.ArrayList;
@@ -29,6 +30,11 @@ final class BuildPlugins {
                     minifyWhitespace outExtension pure resolveExtensions sourceRoot sourcesContent
                     splitting supported target treeShaking tsconfig"""
                             .split("\\s+"));
+
+    private static final String READ_HERE =
+            "sourcemap|outputFileExtension|external|exclude|packages|platform|plugins|config|configFile";
+    private static final String OF_THE_TOOL =
+            "packager|packagePath|installExtraArgs|watch|.*[cC]oncurrency|nativeZip|keepOutputDirectory|output(Build|Work)Folder|disableIncremental|disposeContext|skipRebuild|metafile|logLevel|logLimit|color";
 
     private final Service service;
     private final Node custom;
@@ -59,11 +65,21 @@ final class BuildPlugins {
     /**
      * @param plugin what would build the function's code, or an empty text.
      * @param isAlone whether the function has a zip of its own.
+     * @param ofPython the options of the Python plugin.
      */
-    BuildSettings of(final ServiceFunction function, final String plugin, final boolean isAlone) {
-        final Map<String, String> options = new HashMap<>();
-        copy("pythonRequirements", BuildSettings.REQUIREMENTS, options);
-        copy("wsgi", BuildSettings.WSGI_APP, options);
+    BuildSettings of(
+            final ServiceFunction function,
+            final String plugin,
+            final boolean isAlone,
+            final Map<String, String> ofPython) {
+        final Map<String, String> options = new HashMap<>(ofPython);
+        final Node app = settingsOf("wsgi").get(BuildSettings.WSGI_APP);
+        if (app.isScalar()) {
+            options.put(BuildSettings.WSGI_APP, app.text());
+        }
+        if (plugin.contains("typescript")) {
+            options.put(BuildSettings.KEEP_MODULES, "");
+        }
         final List<String> entries = isAlone ? List.of() : nodeHandlerFiles();
         return new BuildSettings(
                 BUNDLER.matcher(plugin).find() ? BuildSettings.ESBUILD : plugin,
@@ -74,10 +90,62 @@ final class BuildPlugins {
                 Map.copyOf(options));
     }
 
-    private void copy(final String plugin, final String key, final Map<String, String> options) {
-        if (custom.get(plugin).has(key) && custom.get(plugin).get(key).isScalar()) {
-            options.put(key, custom.get(plugin).get(key).text());
+    /** Returns a plugin's map in {@code custom}, or an absent value. */
+    Node settingsOf(final String plugin) {
+        final Node written = custom.get(plugin);
+        return written.isMap() && !service.findings().isUnknown(written)
+                ? written
+                : Node.absent(written.position());
+    }
+
+    /** Returns the project's own build step, or null. */
+    BuildStep step() {
+        final Findings findings = service.findings();
+        // Other keys may be the values of variables, as anywhere in custom.
+        return BuildStep.in(
+                settingsOf("berth"),
+                findings::needed,
+                one -> findings.note(Node.absent(one.position()), one.subject(), one.reason()));
+    }
+
+    void reportUnusedOfEsbuild() {
+        final Node settings = esbuildSettings();
+        for (final String key : settings.isMap() ? settings.entries().keySet() : Set.<String>of()) {
+            if (key.matches(OF_THE_TOOL)) {
+                service.findings()
+                        .note(
+                                settings.get(key),
+                                "esbuild's " + key,
+                                "this only affects how the plugin runs");
+            } else if (!PASSED_ON.contains(key) && !key.matches(READ_HERE)) {
+                service.findings()
+                        .omit(
+                                settings.get(key),
+                                "esbuild's " + key,
+                                "Berth does not apply this setting");
+            }
         }
+    }
+
+    void reportUnusedOfWsgi() {
+        settingsOf("wsgi")
+                .entries()
+                .forEach(
+                        (key, value) -> {
+                            if (key.matches("packRequirements|pythonBin|pipArgs")) {
+                                service.findings()
+                                        .note(
+                                                value,
+                                                "custom.wsgi." + key,
+                                                "Berth installs the packages for its workers itself");
+                            } else if (!key.equals(BuildSettings.WSGI_APP)) {
+                                service.findings()
+                                        .omit(
+                                                value,
+                                                "custom.wsgi." + key,
+                                                "Berth does not apply this setting");
+                            }
+                        });
     }
 
     private Node esbuildSettings() {

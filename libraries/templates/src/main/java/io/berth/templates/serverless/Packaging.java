@@ -2,6 +2,7 @@ package io.berth.templates.serverless;
 
 import io.berth.templates.BuildSettings;
 import io.berth.templates.CodeSpec;
+import io.berth.templates.Position;
 import io.berth.templates.SourceTimes;
 import io.berth.templates.document.Node;
 import java.io.File;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides which files belong to each function and layer. */
 final class Packaging {
@@ -25,12 +27,21 @@ final class Packaging {
     private final Service service;
     private final Section shared;
     private final Plugins plugins;
+    private final PythonPlugin python;
+    private final boolean rebuilds;
     private final Path root;
     private final boolean usesDotenv;
     private final List<String> excluded = new ArrayList<>(NEVER_PACKED);
     private final List<String> layerFiles = new ArrayList<>();
 
-    Packaging(final Service service, final Plugins plugins, final boolean usesDotenv) {
+    Packaging(
+            final Service service,
+            final Plugins plugins,
+            final PythonPlugin python,
+            final boolean usesDotenv,
+            final boolean rebuilds) {
+        this.python = python;
+        this.rebuilds = rebuilds;
         this.service = service;
         this.plugins = plugins;
         shared = service.root().section("package");
@@ -57,6 +68,21 @@ final class Packaging {
         return directory(Nodes.or(path, "."), own, List.of(), BuildSettings.INFERRED);
     }
 
+    /** Returns the settings of the layer that the Python plugin makes, if a function uses it. */
+    Optional<Node> pythonLayer() {
+        return python.layer();
+    }
+
+    /** Returns the code of that layer, which has only packages. */
+    CodeSpec ofPythonLayer(final Position position) {
+        return new CodeSpec.Local(
+                position,
+                root,
+                new CodeSpec.Rules(List.of("**"), List.of(), null),
+                new BuildSettings(
+                        "", "", BuildSettings.Bundling.OWN_CODE, python.optionsOf(null, root)));
+    }
+
     CodeSpec ofFunction(final ServiceFunction function) {
         final Section own = function.section().section("package");
         final boolean isIndividual = own.needed("individually").bool(false);
@@ -76,6 +102,7 @@ final class Packaging {
         }
         final Node here = Node.text(function.section().position(), ".");
         final String plugin = plugins.builderOf(function);
+        final Node module = python.moduleOf(function, hasOwnPatterns);
         // The framework's own result stands in for the sources, until they change.
         final Path built =
                 pathOf(
@@ -86,8 +113,10 @@ final class Packaging {
                                         + (hasOwnPatterns ? function.key() : service.name())
                                         + ".zip"));
         if (!plugin.isEmpty()
+                && module.isAbsent()
                 && Files.isRegularFile(built)
-                && !(BuildPlugins.canReplace(plugin) && SourceTimes.isOutdated(built, root))) {
+                && !(BuildPlugins.canReplace(plugin)
+                        && (rebuilds || SourceTimes.isOutdated(built, root)))) {
             service.findings()
                     .note(
                             here,
@@ -95,15 +124,29 @@ final class Packaging {
                             "the code is "
                                     + built
                                     + (BuildPlugins.canReplace(plugin)
-                                            ? ", until the sources change"
+                                            ? ", which is newer than they are; Berth cannot tell whether it is current, and --rebuild builds them"
                                             : ": run 'serverless package' again after each change"));
             return new CodeSpec.Local(here.position(), built, null, BuildSettings.NONE);
         }
-        return directory(
-                here,
-                hasOwnPatterns ? own : null,
-                layerFiles,
-                plugins.builds().of(function, plugin, hasOwnPatterns));
+        final Path top = module.isAbsent() ? root : pathOf(module);
+        final BuildSettings build =
+                plugins.builds()
+                        .of(function, plugin, hasOwnPatterns, python.optionsOf(function, top));
+        final CodeSpec.Local whole =
+                directory(here, hasOwnPatterns ? own : null, layerFiles, build);
+        return top.equals(root) ? whole : within(whole, top);
+    }
+
+    /** The Python plugin applies the patterns to the whole service, and then keeps one module. */
+    private CodeSpec within(final CodeSpec.Local whole, final Path top) {
+        final Path module =
+                root.toAbsolutePath().normalize().relativize(top.toAbsolutePath().normalize());
+        final CodeSpec.Rules rules =
+                new CodeSpec.Rules(
+                        PythonPlugin.within(module, whole.rules().excludes()),
+                        PythonPlugin.within(module, whole.rules().patterns()),
+                        null);
+        return new CodeSpec.Local(whole.position(), top, rules, whole.build());
     }
 
     /** Reports the service's patterns if an artifact has replaced them everywhere. */
@@ -125,7 +168,7 @@ final class Packaging {
     }
 
     /** The last match decides, so the order is the framework's: exclusions, then inclusions. */
-    private CodeSpec directory(
+    private CodeSpec.Local directory(
             final Node path,
             final Section own,
             final List<String> alsoExcluded,

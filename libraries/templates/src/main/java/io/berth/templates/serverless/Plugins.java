@@ -108,10 +108,13 @@ final class Plugins {
                                 : "Berth builds the code itself");
         if (name.contains("esbuild")) {
             reportScripts();
+        } else if (name.contains("wsgi")) {
+            builds.reportUnusedOfWsgi();
         }
     }
 
     private void reportScripts() {
+        builds.reportUnusedOfEsbuild();
         for (final Node script : builds.scriptsOfEsbuild()) {
             reportBuilder(
                     script, "esbuild's settings in JavaScript", "only the framework runs them");
@@ -143,6 +146,10 @@ final class Plugins {
     /** Returns the patterns for the files of local plugins. */
     List<String> localPaths() {
         return localPaths;
+    }
+
+    boolean has(final String part) {
+        return names.stream().anyMatch(name -> name.contains(part));
     }
 
     /** Returns a plugin that may protect routes. */

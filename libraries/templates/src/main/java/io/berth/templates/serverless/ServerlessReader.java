@@ -5,6 +5,7 @@ import io.berth.routes.Authorizer;
 import io.berth.routes.HttpRoute;
 import io.berth.routes.Site;
 import io.berth.templates.Application;
+import io.berth.templates.BuildStep;
 import io.berth.templates.CodeSpec;
 import io.berth.templates.Inputs;
 import io.berth.templates.Omission;
@@ -77,8 +78,14 @@ public final class ServerlessReader {
                 new Service(root, nameOf(root), stage, new GeneratedStack(findings), findings);
         checkProvider(service.provider());
         final Plugins plugins = new Plugins(service);
+        final BuildStep step = plugins.builds().step();
+        final boolean rebuilds = inputs.rebuilds() || step != null;
+        final PythonPlugin python =
+                new PythonPlugin(service, plugins, inputs.parameters().keySet());
         final Map<String, CodeSpec> code =
-                new Translation(service, new Packaging(service, plugins, usesDotenv))
+                new Translation(
+                                service,
+                                new Packaging(service, plugins, python, usesDotenv, rebuilds))
                         .run(isVersion4 ? "nodejs20.x" : "nodejs16.x");
         final Node template = service.stack().template(root);
         final Map<String, String> parameters =
@@ -99,10 +106,12 @@ public final class ServerlessReader {
                                 inputs.urlOfHost(),
                                 inputs.secrets(),
                                 inputs.brokerOfRegion(),
-                                inputs.leftOut()),
+                                inputs.leftOut(),
+                                rebuilds),
                         code),
                 service.stack(),
-                plugins);
+                plugins,
+                step);
     }
 
     /** Each function copies the provider's settings, so a later limit would take long to reach. */
@@ -190,7 +199,10 @@ public final class ServerlessReader {
     }
 
     private Application completed(
-            final Application stack, final GeneratedStack generated, final Plugins plugins) {
+            final Application stack,
+            final GeneratedStack generated,
+            final Plugins plugins,
+            final BuildStep step) {
         final List<Omission> omissions = new ArrayList<>(findings.omissions());
         stack.omissions().stream()
                 .filter(one -> !generated.isPlumbing(one))
@@ -216,7 +228,8 @@ public final class ServerlessReader {
                 stack.outputs(),
                 List.copyOf(omissions),
                 findings.missing(stack.missing()),
-                List.copyOf(files));
+                List.copyOf(files),
+                step);
     }
 
     private static Site closed(final Site site, final String plugin) {

@@ -5,6 +5,7 @@ import io.berth.templates.document.Node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Turns a service's layers, functions and events into resources. */
 final class Translation {
@@ -28,9 +29,18 @@ final class Translation {
         final Section layers = service.root().section("layers");
         for (final String key : layers.keys()) {
             if (!layers.needed(key).isAbsent()) {
-                addLayer(key, layers.section(key));
+                final Section layer = layers.section(key);
+                addLayer(key, layer, () -> packaging.ofLayer(layer));
             }
         }
+        packaging
+                .pythonLayer()
+                .ifPresent(
+                        settings ->
+                                addLayer(
+                                        PythonPlugin.LAYER_KEY,
+                                        layers.child(PythonPlugin.LAYER_KEY, settings),
+                                        () -> packaging.ofPythonLayer(settings.position())));
         for (final String key : service.functions().keys()) {
             if (!service.findings().isUnknown(service.functions().get(key))) {
                 addFunction(new ServiceFunction(service, key), defaultRuntime);
@@ -55,7 +65,7 @@ final class Translation {
         return code;
     }
 
-    private void addLayer(final String key, final Section layer) {
+    private void addLayer(final String key, final Section layer, final Supplier<CodeSpec> files) {
         final String id = Service.idOf(key) + "LambdaLayer";
         service.stack()
                 .add(
@@ -68,7 +78,7 @@ final class Translation {
                         layer.get("description"),
                         "CompatibleRuntimes",
                         layer.get("compatibleRuntimes"));
-        code.put(id, packaging.ofLayer(layer));
+        code.put(id, files.get());
     }
 
     private void addFunction(final ServiceFunction function, final String defaultRuntime) {

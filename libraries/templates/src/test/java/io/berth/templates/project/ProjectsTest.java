@@ -1,6 +1,7 @@
 package io.berth.templates.project;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,6 +56,25 @@ class ProjectsTest {
         final Path edited = write("template.yml", Plans.FUNCTION, 30);
         assertEquals(List.of(edited), read().files());
         assertEquals(List.of("the output of sam build"), Plans.omitted(read(), false));
+    }
+
+    @Test
+    void shouldDoubtTheOutputOfSamBuildAndPassOverItForARebuildOrAStep() throws IOException {
+        final Path template = write("template.yml", Plans.FUNCTION, 10);
+        final String step =
+                "Metadata: {Berth: {BuildCommand: make, BuildDirectory: .., Build: x}}\n";
+        final Path built = write(BUILT, step + Plans.FUNCTION, 20);
+        assertTrue(read().omissions().get(0).reason().contains("cannot tell"));
+        assertNull(read().step());
+        assertEquals(template, Templates.find(template.getParent(), true));
+
+        write("template.yml", step + Plans.FUNCTION, 10);
+        assertEquals(
+                List.of("make", root), List.of(read().step().command(), read().step().directory()));
+        assertEquals(List.of("Build"), Plans.omitted(read(), true));
+
+        write("template.yml", Plans.FUNCTION + "    Metadata: {BuildMethod: rust-cargolambda}", 10);
+        assertEquals(built, Templates.find(template.getParent(), true));
     }
 
     @Test

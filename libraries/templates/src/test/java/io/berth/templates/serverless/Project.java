@@ -25,6 +25,7 @@ final class Project {
     final Set<String> secrets = new HashSet<>();
     final Map<String, String> environment = new HashMap<>();
     String stage;
+    boolean rebuilds;
 
     private final Path directory;
 
@@ -54,7 +55,8 @@ final class Project {
                         label -> "http://" + label + ".test/",
                         secrets,
                         region -> QueueBroker.ASSUMED,
-                        Map.of()));
+                        Map.of(),
+                        rebuilds));
     }
 
     /** Reads a service whose {@code provider} has more keys, in flow style. */
