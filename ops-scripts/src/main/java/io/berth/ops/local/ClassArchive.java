@@ -47,6 +47,16 @@ public final class ClassArchive {
                 .map(name -> new ClassArchive(Path.of(name)));
     }
 
+    /**
+     * Uses the archive only if it exists. A command that is rarely repeated would not regain its
+     * cost.
+     */
+    public static void neverMake() {
+        if (named().filter(archive -> !Files.exists(archive.file)).isPresent()) {
+            System.clearProperty(PROPERTY);
+        }
+    }
+
     /** Returns the options with which a JVM uses the archive, or lists its classes for it. */
     List<String> options() {
         if (file.toFile().length() > 0) {

@@ -5,6 +5,7 @@ import io.berth.errors.Failure;
 import io.berth.ops.ProofCommand;
 import io.berth.ops.cli.Checks;
 import io.berth.ops.cli.ReportingCommand;
+import io.berth.ops.local.ClassArchive;
 import io.berth.ops.output.JsonReport;
 import io.berth.proof.demo.Demo;
 import io.berth.proof.demo.DemoReport;
@@ -104,6 +105,7 @@ public final class DemoCommand extends ReportingCommand implements ProofCommand 
         JsonReport.checkWritable(plot);
         Checks.check(plot == null || !noKill, "--plot needs the kill: omit --no-kill");
         final ReplayPlan plan = plan();
+        ClassArchive.neverMake();
         final Demo demo = new Demo(plan, failoverProfile, !noKill, keep, out, output.progress());
         final DemoReport report;
         try (Cleanup cleanup = new Cleanup("berth-end-demo", demo::close)) {

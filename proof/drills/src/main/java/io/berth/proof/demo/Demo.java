@@ -1,8 +1,8 @@
 package io.berth.proof.demo;
 
-import io.berth.client.CellStatus;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.WorkerInfo;
+import io.berth.concurrent.Await;
 import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import io.berth.ops.output.ProgressLine;
@@ -35,6 +35,7 @@ public final class Demo extends Harness {
     private static final Duration CALL_DEADLINE = Duration.ofSeconds(30);
     private static final Duration DOWN = Duration.ofSeconds(3);
     private static final Duration SETTLE_LIMIT = Duration.ofSeconds(10);
+    private static final Duration SETTLE_POLL = Duration.ofMillis(100);
     private static final long GAP_WINDOW_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -102,20 +103,19 @@ public final class Demo extends Harness {
         final long startNs = load.startNs();
         sampledNs = startNs;
         final Long killNs = replay(probes);
-        final long gapNs = killNs == null ? 0 : gap.longestNs(killNs, killNs + GAP_WINDOW_NS);
         final ProbeReport probed = probes.finish(killNs);
         probes.close();
-        // The workers' reports of the last calls reach the log a moment after the results arrive.
-        awaitQuiet(SETTLE_LIMIT);
-        final CellStatus status = operator().status();
-        step(
-                "all invocations have finished; %d slots are still in use and %d"
-                        + " invocations are queued, after %d Raft log entries",
-                status.inFlight(), status.queued(), status.entries());
-        final OutageReport outage =
-                kills && new InvokeClientContext().bookings()
-                        ? new DemoOutage().run(this)
-                        : OutageReport.NONE;
+
+        // The next part warms its functions while the replay's longest calls finish.
+        final DemoOutage next =
+                kills && new InvokeClientContext().bookings() ? new DemoOutage(this) : null;
+        if (next != null) {
+            // The nodes then restart from a snapshot and the log after it, as in production.
+            takeSnapshot();
+        }
+        awaitLastCalls();
+        final long gapNs = killNs == null ? 0 : gap.longestNs(killNs, killNs + GAP_WINDOW_NS);
+        final OutageReport outage = next == null ? OutageReport.NONE : next.run();
         return new DemoReport(
                 plan.size(),
                 tally,
@@ -130,20 +130,39 @@ public final class Demo extends Harness {
                 ColdStarts.of(calls, startNs));
     }
 
-    /** Waits for the end of the load. Returns when the leader was killed, or null if it was not. */
+    /** Waits for the last arrival. Returns when the leader was killed, or null if it was not. */
     private Long replay(final CallProbes probes) {
         try {
             awaitLoad("half of the load", () -> isPast(load.startNs() + plan.lengthNs() / 2));
             final Long killNs = kills ? killLeader() : null;
             probes.beginCalm();
-            awaitLoad("the end of the load", load::isOver);
-            load.failIfBroken();
+            awaitLoad("the last arrival", () -> isPast(load.startNs() + plan.lengthNs()));
             // A short replay may be over before the killed node has returned.
             await("enough calm samples", probes::hasSamples);
             return killNs;
         } finally {
             progress.clear();
         }
+    }
+
+    private void awaitLastCalls() {
+        try {
+            awaitLoad("the end of the load", load::isOver);
+        } finally {
+            progress.clear();
+        }
+        load.failIfBroken();
+        // The workers' reports of the last calls reach the log a moment after the results arrive.
+        Await.until(SETTLE_LIMIT, SETTLE_POLL, () -> isClosed() || unfinished() == 0);
+        step(
+                "the replay has finished; the cluster still holds %d of its invocations, after %d Raft log entries",
+                unfinished(), operator().status().entries());
+    }
+
+    private long unfinished() {
+        return operator().listInvocations().stream()
+                .filter(call -> !call.tenant().equals(DemoOutage.TENANT))
+                .count();
     }
 
     private void awaitLoad(final String what, final BooleanSupplier condition) {

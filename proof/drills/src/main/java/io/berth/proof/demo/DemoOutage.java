@@ -20,19 +20,26 @@ import java.util.stream.IntStream;
  * new sandboxes, which only a leader can start.
  */
 final class DemoOutage implements LoadSchedule {
+    static final String TENANT = "outage";
+
     private static final Duration LENGTH = Duration.ofSeconds(10);
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final Duration RUN_TIME = Duration.ofMillis(5);
-    private static final String TENANT = "outage";
+
     private static final int WARM_FUNCTIONS = 20;
     private static final int RATE = 40;
 
     private final LoadSchedule steady =
             OpenEndedRate.steady(RATE, WARM_FUNCTIONS, RUN_TIME.toNanos());
     private final Set<Integer> coldCalls = ConcurrentHashMap.newKeySet();
+    private final CallLog calls = new CallLog();
+    private final Harness harness;
+    private final BackgroundLoad load;
     private volatile boolean areNodesDown;
 
-    OutageReport run(final Harness harness) {
+    /** Creates the functions, starts their load, and waits until they are warm. */
+    DemoOutage(final Harness harness) {
+        this.harness = harness;
         final List<String> names =
                 IntStream.rangeClosed(0, WARM_FUNCTIONS).mapToObj(i -> "function-" + i).toList();
         names.forEach(
@@ -43,13 +50,15 @@ final class DemoOutage implements LoadSchedule {
                         DEADLINE,
                         TENANT,
                         names);
-        final CallLog calls = new CallLog();
-        final BackgroundLoad load = harness.own(new BackgroundLoad(this, target, DEADLINE, calls));
-        harness.step(
-                "next, %d s without any node, under a new load: %d calls/s of %d warm functions, and one a second of a cold function",
-                LENGTH.toSeconds(), RATE, WARM_FUNCTIONS);
+        load = harness.own(new BackgroundLoad(this, target, DEADLINE, calls));
         harness.awaitBookings(TENANT, WARM_FUNCTIONS, 1);
         load.awaitMoreEnds(RATE, Harness.LIMIT);
+    }
+
+    OutageReport run() {
+        harness.step(
+                "next, %d s without any node, under a steady load: %d calls/s of %d warm functions, and one a second of a cold function",
+                LENGTH.toSeconds(), RATE, WARM_FUNCTIONS);
 
         final long term = harness.leader().term();
         harness.killNodes();
