@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  */
 final class DecoratorMetadata {
     private static final String CONFIGURATION = "tsconfig.json";
-    private static final Pattern SETTING =
-            Pattern.compile("(?m)^[^/\\n]*\"emitDecoratorMetadata\"\\s*:\\s*true");
 
     private DecoratorMetadata() {}
 
-    static boolean isNeededBy(final NodeProject project) throws IOException {
-        return SETTING.matcher(SourceIndex.text(project.directory.resolve(CONFIGURATION))).find();
+    /** Returns whether the project's own configuration turns an option of the compiler on. */
+    static boolean isOn(final String option, final NodeProject project) throws IOException {
+        final Pattern setting = Pattern.compile("(?m)^[^/\\n]*\"" + option + "\"\\s*:\\s*true");
+        return setting.matcher(SourceIndex.text(project.directory.resolve(CONFIGURATION))).find();
     }
 
     /**

@@ -275,6 +275,9 @@ final class EsbuildRecipe extends BuildRecipe {
             // Frameworks name tables and tokens after classes.
             flags.add("--keep-names");
         }
+        if (keepsModules() && DecoratorMetadata.isOn("sourceMap", project)) {
+            flags.add("--sourcemap");
+        }
         flags.addAll(bundling.flags());
         return flags;
     }
@@ -337,7 +340,8 @@ final class EsbuildRecipe extends BuildRecipe {
             project.install(workspace, true);
             compile(workspace);
         }
-        if (bundling.packages() == null && DecoratorMetadata.isNeededBy(project)) {
+        if (bundling.packages() == null
+                && DecoratorMetadata.isOn("emitDecoratorMetadata", project)) {
             workspace.oncePerCopy(
                     "typescript", () -> DecoratorMetadata.compile(workspace, project));
             compile(workspace);
@@ -369,7 +373,15 @@ final class EsbuildRecipe extends BuildRecipe {
         final List<String> own = new ArrayList<>(flags());
         own.removeIf(flag -> flag.matches("--bundle|--external:.*"));
         own.addAll(List.of("--format=cjs", "--supported:dynamic-import=false"));
-        compile(workspace, modules, own);
+        final Stream<String> all = index.selected(request, base).keySet().stream();
+        // Code can load a module by a computed name, but an unused file need not compile.
+        final Stream<String> others = all.filter(name -> name.matches(".*(?<!\\.d)\\.tsx?"));
+        try {
+            compile(workspace, Stream.concat(modules.stream(), others).distinct().toList(), own);
+        } catch (final BuildFailure failure) {
+            workspace.warnings.add("only imported modules are deployed: " + failure.getMessage());
+            compile(workspace, modules, own);
+        }
     }
 
     private boolean mentionsDevelopmentPackage(final String output, final String complaint)

@@ -9,12 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs npm, pnpm or Yarn for the workers' platform. pnpm and Yarn also install this machine's
  * packages, which {@link PackageTree} leaves out.
  */
 final class NodeInstaller {
+    static final String OF_NEWER_YARN = "__metadata:";
     private static final String YARN_SETTINGS = ".yarnrc.yml";
     private static final Pattern SKIPPED_SCRIPTS =
             Pattern.compile(
@@ -59,7 +61,9 @@ final class NodeInstaller {
                     && !link.toRealPath().startsWith(top)
                     && !NodeProject.namesIn(SourceIndex.readManifest(link), "dependencies")
                             .isEmpty()) {
-                run(link.toRealPath(), arguments);
+                run(
+                        link.toRealPath(),
+                        Stream.concat(arguments.stream(), Stream.of("--no-save")).toList());
             }
         }
     }
@@ -86,7 +90,7 @@ final class NodeInstaller {
             }
             return arguments;
         }
-        if (!SourceIndex.text(top.resolve("yarn.lock")).contains("__metadata:")
+        if (!SourceIndex.text(top.resolve("yarn.lock")).contains(OF_NEWER_YARN)
                 && !Files.exists(top.resolve(YARN_SETTINGS))) {
             return List.of(
                     "install",

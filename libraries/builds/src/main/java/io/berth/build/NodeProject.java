@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -258,8 +259,23 @@ final class NodeProject {
 
     private void installNow(final BuildWorkspace workspace, final boolean isWhole)
             throws IOException {
+        final Path lock = workspace.copyOf(lock().orElse(top.resolve(lockNames().get(0))));
+        final byte[] before = Files.exists(lock) ? Files.readAllBytes(lock) : null;
         new NodeInstaller(workspace, manager, request)
                 .install(workspace.copyOf(top), dependencies(), isWhole);
+        // The result must not depend on whether this build has installed. Yarn 2 needs its lock to
+        // run.
+        if (SourceIndex.text(lock).contains(NodeInstaller.OF_NEWER_YARN)) {
+            return;
+        }
+        if (before == null) {
+            Files.deleteIfExists(lock);
+        } else if (!Arrays.equals(before, Files.readAllBytes(lock))) {
+            Files.write(lock, before);
+            workspace.warnings.add(
+                    "%s had to update %s, so a version may not be the tested one: run '%1$s install'"
+                            .formatted(manager, lock.getFileName()));
+        }
     }
 
     void runScript(final BuildWorkspace workspace, final String name) throws IOException {
@@ -269,13 +285,31 @@ final class NodeProject {
 
     /** Returns the lock file that the tool installs from. */
     Optional<Path> lock() {
-        final Stream<String> names =
-                switch (manager) {
-                    case "pnpm" -> Stream.of("pnpm-lock.yaml");
-                    case "yarn" -> Stream.of("yarn.lock");
-                    default -> Stream.of("npm-shrinkwrap.json", NpmLock.FILE);
-                };
-        return names.map(top::resolve).filter(Files::exists).findFirst();
+        return lockNames().stream()
+                .map(top::resolve)
+                .filter(Files::exists)
+                .reduce((first, last) -> last);
+    }
+
+    /** The tool writes the first, and prefers the last. */
+    private List<String> lockNames() {
+        return switch (manager) {
+            case "pnpm" -> List.of("pnpm-lock.yaml");
+            case "yarn" -> List.of("yarn.lock");
+            default -> List.of(NpmLock.FILE, "npm-shrinkwrap.json");
+        };
+    }
+
+    /** Returns the packages to deploy. The files of a workspace's root include its members. */
+    List<String> needed() throws IOException {
+        final List<String> names =
+                new ArrayList<>(PackageTree.neededBy(index.manifestOf(directory)));
+        for (final Path member : roots()) {
+            if (top.equals(directory) && Files.isDirectory(member)) {
+                names.addAll(PackageTree.neededBy(index.manifestOf(member)));
+            }
+        }
+        return names;
     }
 
     /** Returns the names of the workspace's members whose entry point is TypeScript. */

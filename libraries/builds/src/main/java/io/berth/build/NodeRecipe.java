@@ -83,7 +83,7 @@ final class NodeRecipe extends BuildRecipe {
         if (!Files.isDirectory(modules) || fallback() != Fallback.ALWAYS) {
             return Optional.empty();
         }
-        final List<String> listed = PackageTree.neededBy(index.manifestOf(project.directory));
+        final List<String> listed = project.needed();
         final List<String> forDevelopment = project.developmentDependencies();
         if (request.isLayer()) {
             final String lock = lock().isEmpty() ? "" : SourceIndex.text(lock().get());
@@ -247,10 +247,10 @@ final class NodeRecipe extends BuildRecipe {
         final NpmIgnore ignored = ignored();
         final Map<String, Path> packed = new HashMap<>(own);
         packed.keySet().removeIf(ignored::excludes);
-        final List<String> needed = PackageTree.neededBy(index.manifestOf(project.directory));
+
         return new Product()
                 .add(isWrapped(request) ? IN_LAYER + '/' : "", packed)
-                .add("", packages(workspace, project, needed, request));
+                .add("", packages(workspace, project, project.needed(), request));
     }
 
     private void runScript(final BuildWorkspace workspace) throws IOException {

@@ -56,11 +56,14 @@ public final class NpmIgnore {
 
     /** {@code root} is the directory of the Node project, from which names start. */
     static NpmIgnore of(final BuildRequest request, final Path root) {
-        // The Serverless Framework packs all that its patterns select.
-        if (request.selection() != null || request.settings() == BuildSettings.NONE) {
+        // The Serverless Framework packs all that its patterns select, unless a bundler runs.
+        final boolean isCompiled = request.settings().method().equals(BuildSettings.ESBUILD);
+        if (request.selection() != null && !isCompiled
+                || request.settings() == BuildSettings.NONE) {
             return new NpmIgnore(root, Scope.NOTHING);
         }
-        if (request.settings().logicalId().isEmpty()
+        if (request.selection() != null
+                || request.settings().logicalId().isEmpty()
                 || request.isLayer() && request.settings().method().isEmpty()
                 || !Files.exists(root.resolve(NodeProject.MANIFEST))) {
             return new NpmIgnore(root, Scope.CREDENTIALS);

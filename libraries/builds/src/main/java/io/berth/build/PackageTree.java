@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  */
 final class PackageTree {
     private static final String MODULES = NodeProject.MODULES + '/';
+    static final String COMMANDS = MODULES + ".bin/";
     private static final int MAX_DEPTH = 30;
 
     /** The installed directory of each package, by its place such as {@code node_modules/a/}. */
@@ -117,9 +120,12 @@ final class PackageTree {
 
     private Map<String, Path> files() throws IOException {
         final Map<String, Path> files = new HashMap<>();
-        for (final Map.Entry<String, Path> one : placed.entrySet()) {
+        for (final Map.Entry<String, Path> one : new TreeMap<>(placed).entrySet()) {
             final Path installed = one.getValue();
             add(files, one.getKey(), installed);
+            if (one.getKey().lastIndexOf(MODULES) == 0) {
+                addCommands(files, one.getKey(), SourceIndex.readManifest(installed));
+            }
             // A package may generate code into a hidden neighbour, as .prisma is for @prisma.
             final String scope = installed.getParent().getFileName().toString();
             if (scope.startsWith("@")) {
@@ -128,6 +134,23 @@ final class PackageTree {
             }
         }
         return files;
+    }
+
+    private static void addCommands(
+            final Map<String, Path> files, final String place, final JsonNode manifest) {
+        final JsonNode listed = manifest.path("bin");
+        final Set<Map.Entry<String, JsonNode>> commands =
+                listed.isTextual()
+                        ? Set.of(Map.entry(manifest.path("name").asText(), listed))
+                        : listed.properties();
+        for (final Map.Entry<String, JsonNode> command : commands) {
+            final String name = command.getKey().replaceFirst(".*/", "");
+            final Path file =
+                    files.get(place + command.getValue().asText().replaceFirst("^\\./", ""));
+            if (file != null && name.matches("\\w[\\w.-]*")) {
+                files.putIfAbsent(COMMANDS + name, file);
+            }
+        }
     }
 
     private void add(final Map<String, Path> files, final String place, final Path directory)

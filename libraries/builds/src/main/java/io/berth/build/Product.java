@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** What a build has made: files by their names in the zip, or a finished zip. */
 final class Product {
@@ -39,6 +40,21 @@ final class Product {
         if (files.isEmpty()) {
             throw new BuildFailure("the build has produced no file");
         }
-        return new SourceTree(target.getParent(), files, Set.of()).pack(target);
+        final SourceTree tree = new SourceTree(target.getParent(), files, Set.of());
+        final Map<Path, String> places = new HashMap<>();
+        new TreeMap<>(files).forEach((name, file) -> places.put(file, name));
+        // A copy of a package's command would not find the package's other files.
+        files.forEach(
+                (name, file) -> {
+                    if (name.contains(PackageTree.COMMANDS) && !places.get(file).equals(name)) {
+                        tree.link(
+                                name,
+                                Path.of(name)
+                                        .getParent()
+                                        .relativize(Path.of(places.get(file)))
+                                        .toString());
+                    }
+                });
+        return tree.pack(target);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  * A project whose lock Poetry or Pipenv exports as a list of requirements.
  *
  * @param listed the packages of the manifest, which only tell what the unbuilt files lack.
- * @param line the line of the shell that prints the list.
+ * @param line the line of the shell that writes {@link #LIST}.
  */
 record PythonExport(String tool, Path lock, Requirements listed, String line) {
     static final String LIST = "berth-exported.txt";
@@ -45,14 +45,16 @@ record PythonExport(String tool, Path lock, Requirements listed, String line) {
                 poetry.path("group").forEach(one -> lines.addAll(linesOf(one.at("/dependencies"))));
             }
             final Requirements listed = new Requirements(manifest, lines, Set.of(manifest));
-            final String line = "poetry export --with-credentials " + groups;
+            final String line = "poetry export --with-credentials --output=" + LIST + groups;
             return Optional.of(new PythonExport("poetry", lock, listed, line));
         }
         final Path pipfile = directory.resolve("Pipfile");
         final List<String> lines = linesOf(Requirements.tomlOf(pipfile).path("packages"));
         final Requirements listed = new Requirements(pipfile, lines, Set.of(pipfile));
         final Path locked = directory.resolve("Pipfile.lock");
-        return Optional.of(new PythonExport("pipenv", locked, listed, "pipenv requirements --hash"))
+        return Optional.of(
+                        new PythonExport(
+                                "pipenv", locked, listed, "pipenv requirements --hash >" + LIST))
                 .filter(any -> tools.contains("pipenv"));
     }
 
@@ -81,7 +83,7 @@ record PythonExport(String tool, Path lock, Requirements listed, String line) {
                     "Pipfile.lock does not match Pipfile, so a package may be missing: run 'pipenv lock'");
         }
         try {
-            workspace.runLine(copy, variables, line + " >" + LIST);
+            workspace.runLine(copy, variables, line);
         } catch (final BuildFailure failure) {
             throw failure.output().matches("(?s).*command \\W?export\\W? does not exist.*")
                     ? Tools.missing(

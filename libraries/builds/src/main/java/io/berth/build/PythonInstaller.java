@@ -1,5 +1,6 @@
 package io.berth.build;
 
+import io.berth.code.FileTrees;
 import io.berth.code.FunctionRuntime;
 import io.berth.code.RuntimeLabels;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -20,6 +22,13 @@ final class PythonInstaller {
     private static final int GLIBC = 28;
 
     private static final int OLDEST_GLIBC = 17;
+    private static final String RECORDS_OF_MACHINE =
+            "(?m)^([./]*bin/|.*-info/(direct_url|uv_cache)\\.json,).*\\R?";
+
+    /** For a path that is long or has a space, installers start Python through the shell. */
+    private static final Pattern INTERPRETER =
+            Pattern.compile("#!(.*python.*|/bin/sh\\n'''exec.*\\n' ''')");
+
     private static final Pattern PRIVATE_INDEX =
             Pattern.compile("(?m)^(-i|--index-url)[ =]*+(?!https://pypi\\.)");
 
@@ -84,6 +93,12 @@ final class PythonInstaller {
             final List<String> more,
             final Path target)
             throws IOException {
+        // uv builds a local package again only if one of these files has changed.
+        for (final Path input : workspace.inputs()) {
+            if (input.toString().matches("(?s).*/(pyproject\\.toml|setup\\.(py|cfg))")) {
+                workspace.copyOf(input).toFile().setLastModified(System.currentTimeMillis());
+            }
+        }
         final List<String> wanted = new ArrayList<>(more);
         final Optional<Path> uv = tools.find("uv");
         final Map<String, String> unset = new HashMap<>();
@@ -102,8 +117,28 @@ final class PythonInstaller {
         } else if (!wanted.isEmpty()) {
             run(directory, unset, command(uv.get(), installWithUv(target), wanted));
         }
-        Files.deleteIfExists(target.resolve(".lock"));
+        forgetThisMachine(target);
         compile(target);
+    }
+
+    /** Removes paths and times, which are wrong on workers and would differ between two clones. */
+    private static void forgetThisMachine(final Path target) throws IOException {
+        Files.deleteIfExists(target.resolve(".lock"));
+        for (final Path command : FileListing.of(target.resolve("bin"), any -> true).values()) {
+            final Matcher start = INTERPRETER.matcher(SourceIndex.text(command));
+            if (start.lookingAt()) {
+                Files.writeString(command, start.replaceFirst("#!/usr/bin/env python3"));
+            }
+        }
+        for (final Path info : FileTrees.list(target)) {
+            final Path record = info.resolve("RECORD");
+            if (info.toString().endsWith(".dist-info") && Files.exists(record)) {
+                Files.deleteIfExists(info.resolve("direct_url.json"));
+                Files.deleteIfExists(info.resolve("uv_cache.json"));
+                Files.writeString(
+                        record, SourceIndex.text(record).replaceAll(RECORDS_OF_MACHINE, ""));
+            }
+        }
     }
 
     private List<String> installWithUv(final Path target) {
@@ -190,7 +225,11 @@ final class PythonInstaller {
             install.add("--platform=manylinux_2_" + minor + '_' + processor);
         }
         try {
-            run(pip, install, wanted);
+            if (run(pip, install, wanted)
+                    .matches("(?s).*Ignoring [^\\n]*: markers [^\\n]*python_.*")) {
+                workspace.warnings.add(
+                        "pip has left out a package because of this machine's version of Python, which need not be the function's: install uv, and give --rebuild");
+            }
         } catch (final BuildFailure failure) {
             if (failure.isUnavailable()) {
                 throw failure;
@@ -221,9 +260,9 @@ final class PythonInstaller {
         }
     }
 
-    private void run(final Path program, final List<String> first, final List<String> rest)
+    private String run(final Path program, final List<String> first, final List<String> rest)
             throws IOException {
-        run(directory, Map.of(), command(program, first, rest));
+        return run(directory, Map.of(), command(program, first, rest));
     }
 
     private static List<String> command(

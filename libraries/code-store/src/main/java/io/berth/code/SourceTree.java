@@ -175,6 +175,13 @@ public final class SourceTree {
         return this;
     }
 
+    /** Adds a symbolic link, or replaces a file with one. {@code target} is relative to it. */
+    public void link(final String name, final String target) {
+        sources.put(
+                name,
+                new Source(root, UnixStat.LINK_FLAG | UnixStat.DEFAULT_LINK_PERM, target, 0, null));
+    }
+
     /** Writes the reproducible zip. */
     public Archive pack(final Path zip) throws IOException {
         return pack(zip, false);

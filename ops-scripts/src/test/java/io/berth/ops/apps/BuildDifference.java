@@ -25,6 +25,17 @@ enum BuildDifference {
                                     "(task|opt/python)/\\.(lock|completed_requirements)")),
     BYTECODE(entry -> entry.isOmitted(".*/__pycache__/.*\\.pyc")),
     PYTHON_COMMANDS(entry -> entry.isAdded("task/bin/cli") || entry.isChanged("task/bin/cli")),
+    ENV_FILE(
+            entry ->
+                    entry.isFrom("python_pip")
+                            && entry.isAdded("task/\\.env")
+                            && entry.output().contains("an ignore file lists .env")),
+
+    MARKERS_OF_PIP(
+            entry ->
+                    (entry.isOmitted("task/speedup[-/].*") || entry.isAdded("task/backport[-/].*"))
+                            && entry.output().contains("pip has left out a package")),
+
     VIRTUAL_ENVIRONMENT(entry -> entry.isOmitted("task/\\.venv/.*")),
     TOOL_FILES(
             entry ->
@@ -106,7 +117,8 @@ enum BuildDifference {
             SampleProject project,
             String name,
             Map<String, String> theirs,
-            Map<String, String> ours) {
+            Map<String, String> ours,
+            String output) {
         boolean isFrom(final String peers) {
             return project.peer().matches(peers);
         }

@@ -28,7 +28,7 @@ class EditedProjectsTest {
     @RegisterExtension static final SampleRuns RUNS = new SampleRuns();
 
     private static final long FIRST_SEED = Long.getLong("berth.seed", 1);
-    private static final long SEEDS = Long.getLong("berth.seeds", 20);
+    private static final long SEEDS = Long.getLong("berth.seeds", 30);
     private static final int EDITS = 4;
 
     @TestFactory

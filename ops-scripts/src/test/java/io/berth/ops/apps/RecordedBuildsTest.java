@@ -64,7 +64,7 @@ class RecordedBuildsTest {
                     name -> ours.containsKey(name) && ours.get(name).equals(theirs.get(name)));
             for (final String name : names) {
                 final BuildDifference.Entry entry =
-                        new BuildDifference.Entry(project, name, theirs, ours);
+                        new BuildDifference.Entry(project, name, theirs, ours, deployment.output());
                 final Optional<BuildDifference> rule = BuildDifference.of(entry);
                 rule.ifPresent(explained::add);
                 if (rule.isEmpty()) {
