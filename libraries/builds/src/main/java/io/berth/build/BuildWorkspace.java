@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /**
  * A copy of a build's inputs, in which tools can write without changing the sources. Each file has
@@ -120,6 +121,19 @@ final class BuildWorkspace implements AutoCloseable {
         return !isCurrent && Files.deleteIfExists(path);
     }
 
+    /** Deletes what tsc has noted of earlier builds. It would skip the modules that these made. */
+    void forgetCompilerState() throws IOException {
+        final Predicate<Path> isPackage =
+                one ->
+                        one.getParent().endsWith(NodeProject.MODULES)
+                                && !one.getFileName().toString().matches("\\.(cache|tmp)");
+        for (final Path file : FileListing.of(tree, isPackage.or(Files::isSymbolicLink)).values()) {
+            if (file.toString().endsWith(".tsbuildinfo")) {
+                Files.delete(file);
+            }
+        }
+    }
+
     SortedSet<Path> inputs() {
         return inputs;
     }
@@ -179,10 +193,10 @@ final class BuildWorkspace implements AutoCloseable {
                 text -> text.replace(tree.toString(), ""));
     }
 
-    /** Runs a line of the shell. */
+    /** Runs lines of the shell, up to the first that fails. */
     void runLine(final Path where, final Map<String, String> variables, final String line)
             throws IOException {
-        run(where, variables, List.of("/bin/sh", "-c", line));
+        run(where, variables, List.of("/bin/sh", "-ec", line));
     }
 
     /** Runs a line of the shell whose failure does not end the build. */

@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A directory with a {@code package.json}, whose packages the tool of its lock file installs. */
@@ -271,11 +273,23 @@ final class NodeProject {
         if (before == null) {
             Files.deleteIfExists(lock);
         } else if (!Arrays.equals(before, Files.readAllBytes(lock))) {
+            final Set<String> chosen = versionsIn(lock);
             Files.write(lock, before);
-            workspace.warnings.add(
-                    "%s had to update %s, so a version may not be the tested one: run '%1$s install'"
-                            .formatted(manager, lock.getFileName()));
+            // Yarn 1 drops the development packages of members, which changes no version.
+            if (!versionsIn(lock).containsAll(chosen)) {
+                workspace.warnings.add(
+                        "%s had to update %s, so a version may not be the tested one: run '%1$s install'"
+                                .formatted(manager, lock.getFileName()));
+            }
         }
+    }
+
+    private static Set<String> versionsIn(final Path lock) throws IOException {
+        return SourceIndex.text(lock)
+                .lines()
+                .map(line -> line.strip().replaceFirst(",$", ""))
+                .filter(line -> line.matches("\"?(version|resolved|resolution)\\b.*"))
+                .collect(Collectors.toSet());
     }
 
     void runScript(final BuildWorkspace workspace, final String name) throws IOException {

@@ -260,6 +260,7 @@ final class NodeRecipe extends BuildRecipe {
                 Files.deleteIfExists(workspace.copyOf(old));
             }
         }
+        workspace.forgetCompilerState();
         project.runScript(workspace, SCRIPT);
         if (earlierResult().filter(file -> !Files.exists(workspace.copyOf(file))).isPresent()) {
             throw new BuildFailure(

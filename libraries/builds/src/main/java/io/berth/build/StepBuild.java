@@ -39,7 +39,8 @@ public final class StepBuild implements AutoCloseable {
             for (final Path file :
                     Files.isRegularFile(root) ? List.of(root) : index.filesIn(root).values()) {
                 // A fresh clone has no ignored directory, and so no leftover of an earlier build.
-                if (!IgnoreRule.isIgnoredByGit(file.resolveSibling("any file"), index)) {
+                if (!IgnoreRule.isIgnoredByGit(file.resolveSibling("any file"), index)
+                        || IgnoreRule.isCommitted(file, index)) {
                     inputs.add(file);
                 }
             }
@@ -103,13 +104,28 @@ public final class StepBuild implements AutoCloseable {
             project.check(workspace.tools);
             project.install(workspace, true);
         }
-        workspace.runLine(copyOf(step.directory()), Map.of(), step.command());
+        workspace.forgetCompilerState();
+        try {
+            workspace.runLine(copyOf(step.directory()), Map.of(), step.command());
+        } catch (final BuildFailure failure) {
+            throw failure.output().contains("../")
+                            && failure.output().matches("(?is).*no such file.*")
+                    ? new BuildFailure(
+                            failure.getMessage()
+                                    + "; the step sees only a copy of its directory, so name a higher one as BuildDirectory",
+                            failure.output(),
+                            false)
+                    : failure;
+        }
         workspace.tools.say(Builder.builtLine(title(), startNs));
     }
 
     /** Returns a text such as {@code shop with 'npm run build'}. */
     public String title() {
-        return Builder.shown(step.directory()) + " with '" + step.command() + "'";
+        return Builder.shown(step.directory())
+                + " with '"
+                + step.command().replace("\n", "; ")
+                + "'";
     }
 
     /** Returns the place in the copy of an absolute path. */

@@ -118,8 +118,13 @@ record Tools(Map<String, String> environment, BuildProgress progress) {
     /** The shell runs either a wrapper's file or a line, whose first word names the program. */
     private static String nameOf(final List<String> command) {
         final String program = command.get(command.get(0).equals("/bin/sh") ? 1 : 0);
-        final String path = program.equals("-c") ? command.get(2).split("\\s")[0] : program;
+        final String path = program.equals("-ec") ? firstProgramOf(command.get(2)) : program;
         return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /** Any of several lines may be the one that fails. */
+    private static String firstProgramOf(final String script) {
+        return script.contains("\n") ? "sh" : script.split("\\s")[0];
     }
 
     private int await(final Process process, final String name, final Path log, final long start)

@@ -87,10 +87,29 @@ class NodeBuildsTest {
 
         assertEquals("leaf2.0.0 branch1.0.0>leaf1.0.0", resultOf(archive, "app.js"));
         assertFalse(archive.names().toString().contains("tool"), archive.names()::toString);
+        assertEquals(List.of(), project.warnings);
 
         registry.close();
         project.write("packages/shared/index.js", "module.exports = 'edited';");
         assertEquals("leaf2.0.0 edited", resultOf(project.build(request), "app.js"));
+    }
+
+    @Test
+    void shouldWarnOfAnOutdatedLockAndCompileEveryModuleAgain() throws Exception {
+        final String manifest =
+                "{\"scripts\": {\"build\": \"test -e app.tsbuildinfo || cp -r src dist\"}, \"dependencies\": {\"leaf\": \"%s\"}}";
+        project.write("package.json", manifest.formatted("^1"));
+        project.runIn(project.root, "npm", "install");
+        project.write("package.json", manifest.formatted("^2"));
+        project.write("src/app.js", "exports.handler = () => require('leaf');");
+        project.write("app.tsbuildinfo", "");
+
+        final Archive archive = project.build(project.request(".", RUNTIME, "dist/app.js"));
+
+        assertEquals("leaf2.0.0", resultOf(archive, "dist/app.js"));
+        assertTrue(
+                project.warnings.toString().contains("npm had to update package-lock.json"),
+                project.warnings::toString);
     }
 
     @Test
@@ -218,9 +237,7 @@ class NodeBuildsTest {
 
         final Archive archive = project.build(project.request(".", RUNTIME, "dist/app.js"));
 
-        assertEquals(
-                List.of("dist/app.js", "make.js", "package-lock.json", "package.json"),
-                archive.names());
+        assertEquals(List.of("dist/app.js", "make.js", "package.json"), archive.names());
         assertEquals("tool1.0.0", resultOf(archive, "dist/app.js"));
     }
 

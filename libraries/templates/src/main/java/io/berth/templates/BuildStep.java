@@ -6,6 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -45,6 +46,13 @@ public record BuildStep(Position position, String command, Path directory) {
         return command.text("").isBlank()
                 ? null
                 : new BuildStep(command.position(), command.text().strip(), pathOf(directory));
+    }
+
+    /** Returns the key of Berth's settings in a map, in whichever case it is written. */
+    public static Optional<String> keyIn(final Node map) {
+        return map.isMap()
+                ? map.entries().keySet().stream().filter("Berth"::equalsIgnoreCase).findFirst()
+                : Optional.empty();
     }
 
     private static Path pathOf(final Node written) {

@@ -56,6 +56,7 @@ final class CodePacks implements AutoCloseable {
     private final ImagePacks images;
     private final boolean mayBuild;
     private String architecture = Builder.ownArchitecture();
+    private boolean hasStep;
     private boolean mayRun;
     private Path scratch;
 
@@ -134,6 +135,7 @@ final class CodePacks implements AutoCloseable {
         List.of(functions, layers).forEach(Map::clear);
         builds.resetReport();
         final BuildStep step = application.step();
+        hasStep = step != null;
         if (step == null) {
             packEach(application);
         } else {
@@ -442,7 +444,9 @@ final class CodePacks implements AutoCloseable {
             throw new BadCode(
                     code.path()
                             + " does not exist: correct the path, or "
-                            + CodeChecks.howToBuild(code, mayBuild));
+                            + (hasStep && mayBuild
+                                    ? "let the BuildCommand make it"
+                                    : CodeChecks.howToBuild(code, mayBuild)));
         }
         final Path path = pathOf(code, isJava);
         return LocalCode.isZip(path)

@@ -14,6 +14,7 @@ import io.berth.templates.Application;
 import io.berth.templates.FunctionSpec;
 import io.berth.templates.Inputs;
 import io.berth.templates.project.Templates;
+import io.berth.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -152,6 +153,80 @@ class BuildStepTest {
         assertTrue(
                 report.get(1).contains(": " + scratch + "/my shop/dist/a does not exist"),
                 report::toString);
+        assertTrue(report.get(1).endsWith("let the BuildCommand make it"), report::toString);
+    }
+
+    @Test
+    void shouldFailAtAnyLineOfTheCommand() throws IOException {
+        write("template.yaml", SAM.replace("sh build.sh", "\"false\\nsh build.sh\""));
+
+        assertEquals("[{}, {}]", deploy());
+        assertTrue(report.get(0).contains("'false; sh build.sh'"), report::toString);
+        assertEquals(0, runs());
+    }
+
+    @Test
+    void shouldNameTheRemedyForAFileOutsideTheDirectory() throws IOException {
+        write("../shared.txt", "");
+        write("build.sh", "LC_ALL=C cat ../shared.txt");
+
+        deploy();
+        assertTrue(report.get(1).contains("name a higher one as BuildDirectory"), report::toString);
+    }
+
+    @Test
+    void shouldHideTheStateOfAnIncrementalCompiler() throws IOException {
+        write("tsconfig.tsbuildinfo", "");
+        write(
+                "build.sh",
+                """
+                state=node_modules/.tmp/app.tsbuildinfo
+                test -e tsconfig.tsbuildinfo -o -e $state || cp -r src dist
+                mkdir -p node_modules/.tmp && touch $state
+                """);
+        assertEquals("[{app.js=a1}, {app.js=b1}]", deploy());
+
+        write("src/a/app.js", "a2");
+        assertEquals("[{app.js=a2}, {app.js=b1}]", deploy());
+    }
+
+    @Test
+    void shouldCopyACommittedDirectoryThatGitIgnores() throws Exception {
+        Program.require("git");
+        write(".gitignore", "dist/\ndata/\n");
+        write("src/a/data/committed", "yes");
+        write("src/a/data/local", "no");
+        final Process git =
+                new ProcessBuilder("sh", "-c", "git init -q && git add -f src/a/data/committed")
+                        .directory(scratch.resolve("my shop").toFile())
+                        .start();
+        assertEquals(0, git.waitFor());
+
+        assertEquals("[{app.js=a1, data/committed=yes}, {app.js=b1}]", deploy());
+    }
+
+    @Test
+    void shouldTakeTheSettingInAnyCaseAndReportItOnAFunction() throws IOException {
+        write("template.yaml", SAM.replace("Berth: {BuildCommand", "berth: {buildCommand"));
+        assertEquals("sh build.sh", read().step().command());
+
+        write(
+                "template.yaml",
+                SAM.replace("A: {Type", "A: {Metadata: {Berth: {BuildCommand: make}}, Type"));
+        assertTrue(
+                read().omissions().stream()
+                        .anyMatch(one -> one.reason().contains("at the top of the template")));
+
+        Files.delete(scratch.resolve("my shop/template.yaml"));
+        write(
+                "serverless.yml",
+                """
+                service: shop
+                provider: {name: aws, runtime: nodejs22.x}
+                custom: {Berth: {BuildCommand: make}}
+                functions: {a: {handler: dist/a/app.handler}}
+                """);
+        assertEquals("make", read().step().command());
     }
 
     @Test

@@ -76,10 +76,26 @@ final class Projects {
      * Returns the template's own build step, which the output of {@code sam build} does not need.
      */
     static BuildStep stepOf(final Node root, final Consumer<Omission> omissions) {
-        return root.get("Metadata").has("Berth")
-                        && !root.position().file().toAbsolutePath().normalize().endsWith(BUILT)
-                ? BuildStep.in(root.get("Metadata").get("Berth"), value -> value, omissions)
-                : null;
+        final Node resources = root.get("Resources");
+        for (final Node resource :
+                resources.isMap() ? resources.entries().values() : List.<Node>of()) {
+            if (resource.isMap()) {
+                BuildStep.keyIn(resource.get("Metadata"))
+                        .map(resource.get("Metadata")::get)
+                        .ifPresent(
+                                misplaced ->
+                                        omissions.accept(
+                                                new Omission(
+                                                        misplaced.position(),
+                                                        "Metadata.Berth",
+                                                        "one build step serves all functions: move it to the Metadata at the top of the template",
+                                                        true)));
+            }
+        }
+        return BuildStep.keyIn(root.get("Metadata"))
+                .filter(any -> !root.position().file().toAbsolutePath().normalize().endsWith(BUILT))
+                .map(key -> BuildStep.in(root.get("Metadata").get(key), value -> value, omissions))
+                .orElse(null);
     }
 
     /** Returns a template and the code that it names, as far as that needs no evaluation. */

@@ -103,7 +103,7 @@ final class BuildPlugins {
         final Findings findings = service.findings();
         // Other keys may be the values of variables, as anywhere in custom.
         return BuildStep.in(
-                settingsOf("berth"),
+                settingsOf(BuildStep.keyIn(custom).orElse("berth")),
                 findings::needed,
                 one -> findings.note(Node.absent(one.position()), one.subject(), one.reason()));
     }
