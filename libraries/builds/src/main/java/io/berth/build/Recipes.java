@@ -128,6 +128,9 @@ final class Recipes {
             if (Files.isReadable(python) && Requirements.in(path, Requirements.LIST).isEmpty()) {
                 return Optional.of(python + malformed);
             }
+            if (Requirements.tomlOf(path.resolve("Pipfile")).isMissingNode()) {
+                return Optional.of(path.resolve("Pipfile") + malformed);
+            }
         }
         for (final Unread one : UNREAD) {
             final Path file = path.resolve(one.file);

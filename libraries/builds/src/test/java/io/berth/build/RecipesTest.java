@@ -167,6 +167,17 @@ class RecipesTest {
     }
 
     @Test
+    void shouldWarnOfAPipfileThatDoesNotParse() throws IOException {
+        write("Pipfile=[packages");
+
+        assertTrue(
+                new Builder(project.cache, Map.of(), project, false)
+                        .warningOf(project.request("fn", "python3.12", "app.py"))
+                        .orElseThrow()
+                        .contains("Pipfile has a syntax error"));
+    }
+
+    @Test
     void shouldInstallWhatALayerHasTooButDeployWithoutIt() throws IOException {
         write(
                 "app.py=import flask & app.js=require('a') & requirements.txt=flask & package.json={\"dependencies\":{\"a\":\"1\"}}");
