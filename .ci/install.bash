@@ -1,6 +1,31 @@
 # Installs the programs that the tests need, and adds them to PATH. Sourced by .ci/run, in the repository's root.
 # shellcheck shell=bash
 
+# from_conda NAME "PROGRAM..." PACKAGE... links programs that the machine lacks into $tools. The rest of a prefix, such as
+# its JDK, must not replace the machine's.
+tools=${XDG_CACHE_HOME:-$HOME/.cache}/berth-ci/tools
+from_conda() {
+  local prefix=${tools%/*}/$1 program
+  for program in $2; do
+    if ! command -v "$program" >/dev/null; then
+      [[ -x $prefix/bin/$program ]] || micromamba create --quiet --yes --prefix "$prefix" --channel conda-forge "${@:3}"
+      ln -sf "$prefix/bin/$program" "$tools"
+    fi
+  done
+}
+
+# These are installed while APT works.
+mkdir -p "$tools"
+{
+  # The receiver of traces, which embeds the OpenTelemetry Collector. Debian has none.
+  from_conda otel-tui-0.7.1 otel-tui otel-tui=0.7.1
+  # The tests of builds run these. Debian has no uv, its Gradle is too old for this JDK, and its Poetry cannot export a lock.
+  from_conda builders-1 "uv go gradle" uv=0.12.21 go-nocgo=1.26.3 gradle=9.3.1
+  from_conda poetry-2.5.1 poetry poetry=2.5.1 poetry-plugin-export=1.10.0
+} &
+conda=$!
+PATH=$PATH:$tools
+
 declare -A package_of=(
   [prometheus]=prometheus [lintian]=lintian ['systemd-analyze']=systemd ['g++']=g++ [iptables]=iptables [ip]=iproute2
   [bwrap]=bubblewrap [runc]=runc [pasta]=passt [slirp4netns]=slirp4netns [nft]=nftables [socat]=socat [newuidmap]=uidmap
@@ -23,30 +48,5 @@ if ((${#missing[@]})); then
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"
 fi
 
-# The receiver of traces, which embeds the OpenTelemetry Collector. Debian has none, so it comes from conda-forge.
-if ! command -v otel-tui >/dev/null; then
-  receiver=${XDG_CACHE_HOME:-$HOME/.cache}/berth-ci/otel-tui-0.7.1
-  [[ -x $receiver/bin/otel-tui ]] || micromamba create --quiet --yes --prefix "$receiver" --channel conda-forge otel-tui=0.7.1
-  PATH=$PATH:$receiver/bin
-fi
-
-# The tests of builds run these. Debian has no uv, and its Gradle is too old for this JDK.
-if ! command -v uv >/dev/null || ! command -v go >/dev/null || ! command -v gradle >/dev/null; then
-  builders=${XDG_CACHE_HOME:-$HOME/.cache}/berth-ci/builders-1
-  [[ -x $builders/bin/gradle ]] || micromamba create --quiet --yes --prefix "$builders" --channel conda-forge uv=0.12.21 go-nocgo=1.26.3 gradle=9.3.1
-  # The prefix also has a JDK, which must not replace the machine's.
-  mkdir -p "$builders/tools"
-  ln -sf "$builders"/bin/{uv,go,gradle} "$builders/tools"
-  PATH=$PATH:$builders/tools
-fi
-
-# Debian's Poetry cannot export a lock.
-if ! command -v poetry >/dev/null; then
-  poetry=${XDG_CACHE_HOME:-$HOME/.cache}/berth-ci/poetry-2.5.1
-  [[ -x $poetry/bin/poetry ]] || micromamba create --quiet --yes --prefix "$poetry" --channel conda-forge poetry=2.5.1 poetry-plugin-export=1.10.0
-  mkdir -p "$poetry/tools"
-  ln -sf "$poetry/bin/poetry" "$poetry/tools"
-  PATH=$PATH:$poetry/tools
-fi
-
+wait "$conda"
 npm ci --no-audit --no-fund
