@@ -13,6 +13,7 @@ import io.berth.templates.SourceTimes;
 import io.berth.templates.TemplateException;
 import io.berth.templates.document.Documents;
 import io.berth.templates.document.Node;
+import io.berth.templates.document.StepSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -80,7 +81,7 @@ final class Projects {
         for (final Node resource :
                 resources.isMap() ? resources.entries().values() : List.<Node>of()) {
             if (resource.isMap()) {
-                BuildStep.keyIn(resource.get("Metadata"))
+                StepSettings.keyIn(resource.get("Metadata"))
                         .map(resource.get("Metadata")::get)
                         .ifPresent(
                                 misplaced ->
@@ -92,9 +93,12 @@ final class Projects {
                                                         true)));
             }
         }
-        return BuildStep.keyIn(root.get("Metadata"))
+        return StepSettings.keyIn(root.get("Metadata"))
                 .filter(any -> !root.position().file().toAbsolutePath().normalize().endsWith(BUILT))
-                .map(key -> BuildStep.in(root.get("Metadata").get(key), value -> value, omissions))
+                .map(
+                        key ->
+                                StepSettings.in(
+                                        root.get("Metadata").get(key), value -> value, omissions))
                 .orElse(null);
     }
 

@@ -5,6 +5,7 @@ import io.berth.templates.BuildSettings;
 import io.berth.templates.BuildStep;
 import io.berth.templates.EsbuildFlags;
 import io.berth.templates.document.Node;
+import io.berth.templates.document.StepSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -102,8 +103,8 @@ final class BuildPlugins {
     BuildStep step() {
         final Findings findings = service.findings();
         // Other keys may be the values of variables, as anywhere in custom.
-        return BuildStep.in(
-                settingsOf(BuildStep.keyIn(custom).orElse("berth")),
+        return StepSettings.in(
+                settingsOf(StepSettings.keyIn(custom).orElse("berth")),
                 findings::needed,
                 one -> findings.note(Node.absent(one.position()), one.subject(), one.reason()));
     }
