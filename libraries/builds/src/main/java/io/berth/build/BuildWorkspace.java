@@ -121,7 +121,7 @@ final class BuildWorkspace implements AutoCloseable {
         return !isCurrent && Files.deleteIfExists(path);
     }
 
-    /** Deletes what tsc has noted of earlier builds. It would skip the modules that these made. */
+    /** Deletes tsc's incremental state, with which it would skip modules whose output is gone. */
     void forgetCompilerState() throws IOException {
         final Predicate<Path> isPackage =
                 one ->

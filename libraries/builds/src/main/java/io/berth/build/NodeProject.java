@@ -265,8 +265,8 @@ final class NodeProject {
         final byte[] before = Files.exists(lock) ? Files.readAllBytes(lock) : null;
         new NodeInstaller(workspace, manager, request)
                 .install(workspace.copyOf(top), dependencies(), isWhole);
-        // The result must not depend on whether this build has installed. Yarn 2 needs its lock to
-        // run.
+        // The project's own lock is restored, so that a cached installation gives the same result.
+        // Yarn 2 and newer run scripts only with the lock that they have written.
         if (SourceIndex.text(lock).contains(NodeInstaller.OF_NEWER_YARN)) {
             return;
         }
@@ -305,7 +305,7 @@ final class NodeProject {
                 .reduce((first, last) -> last);
     }
 
-    /** The tool writes the first, and prefers the last. */
+    /** Returns the names of lock files. The tool creates the first, but prefers a later one. */
     private List<String> lockNames() {
         return switch (manager) {
             case "pnpm" -> List.of("pnpm-lock.yaml");

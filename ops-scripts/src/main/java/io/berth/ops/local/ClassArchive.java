@@ -48,8 +48,8 @@ public final class ClassArchive {
     }
 
     /**
-     * Uses the archive only if it exists. A command that is rarely repeated would not regain its
-     * cost.
+     * Keeps this JVM from preparing a missing archive, which does not pay for a command that is
+     * rarely repeated.
      */
     public static void neverMake() {
         if (named().filter(archive -> !Files.exists(archive.file)).isPresent()) {
