@@ -92,7 +92,10 @@ public final class Servers {
     /** Applies an offer. One that cannot be taken is dropped, because its worker repeats it. */
     public void offer(final int worker, final OfferServer offer) {
         if (offer.name().isEmpty()) {
-            state.workers.set(worker, WorkerTable.FORWARDS, 1);
+            if (state.workers.get(worker, WorkerTable.FORWARDS) == 0) {
+                state.workers.set(worker, WorkerTable.FORWARDS, 1);
+                core.scheduler.capacityFreed(); // Partitions can now start here.
+            }
             return;
         }
         final int function = core.functionService.find(offer.tenant(), offer.name());

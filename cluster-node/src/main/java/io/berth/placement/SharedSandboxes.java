@@ -36,10 +36,15 @@ final class SharedSandboxes {
 
     // ---- starts
 
-    /** Returns whether the worker can host the function. Sharing needs booking support. */
+    /**
+     * Returns whether the worker's release can host the function. Sharing needs booking support,
+     * and a partition needs tenant IDs, which came with forwarding.
+     */
     boolean mayStartOn(final int worker, final int function) {
-        return functions.perSandbox(function) == 1
-                || state.workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 1;
+        return (functions.perSandbox(function) == 1
+                        || state.workers.get(worker, WorkerTable.TAKES_BOOKINGS) == 1)
+                && (!functions.isPartition(function)
+                        || state.workers.get(worker, WorkerTable.FORWARDS) == 1);
     }
 
     /** Records whether a new sandbox is shared, and the worker's largest slot count. */

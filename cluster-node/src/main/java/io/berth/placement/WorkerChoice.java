@@ -92,6 +92,7 @@ public final class WorkerChoice implements ColdPlacementPolicy.Fleet {
         if (passes == 1
                 && excluded == NONE
                 && state.functions.perSandbox(function) == 1
+                && !state.functions.isPartition(function)
                 && core.simulated.placement() == null) {
             misses.add(labels, memoryMb, state.cell.get(ClusterTable.EVACUATED_ZONES), capacity);
         }

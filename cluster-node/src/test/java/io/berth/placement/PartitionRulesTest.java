@@ -16,7 +16,9 @@ import io.berth.placement.message.OperatorRequests.CreateFunction;
 import io.berth.placement.message.OperatorRequests.DeleteFunction;
 import io.berth.placement.message.OperatorRequests.ListFunctions;
 import io.berth.placement.message.OperatorRequests.SetPerSandbox;
+import io.berth.placement.state.ClusterIds;
 import io.berth.placement.state.ClusterSettings;
+import io.berth.placement.state.SandboxTable;
 import io.berth.schemas.protocol.RejectReason;
 import io.berth.schemas.protocol.WorkerEventKind;
 import io.berth.wire.BookingMark;
@@ -67,6 +69,24 @@ class PartitionRulesTest {
         assertNotEquals(first, run(2));
         routed.reload();
         assertEquals(first, run(1));
+    }
+
+    @Test
+    void shouldWaitForAWorkerThatReadsTenantIds() {
+        routed.cell.ask(RoutedCell.isolating(FunctionMaker.named("f").settings()));
+        function = routed.cell.out.last("adminResult").longArg(2);
+        final Said waiting = call(1);
+        assertEquals("waiting", outcome(waiting));
+        assertEquals(List.of(), routed.sandboxes());
+
+        final Cell.Worker newer = routed.robots.add("w2", 0, 1_000);
+        routed.offer(newer, "", 0);
+
+        final int sandbox = ClusterIds.index(sandboxOf(routed.now(waiting)));
+        assertEquals(
+                newer.id,
+                routed.state()
+                        .workerId(routed.state().sandboxes.get(sandbox, SandboxTable.WORKER)));
     }
 
     @Test

@@ -81,6 +81,7 @@ final class RoutedCell {
     }
 
     long isolatingFunction(final FunctionMaker maker) {
+        offer(worker, "", 0);
         assertEquals(RejectReason.NONE, cell.ask(isolating(maker.settings())));
         return cell.out.last("adminResult").longArg(2);
     }

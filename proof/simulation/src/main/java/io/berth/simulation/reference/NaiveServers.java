@@ -193,6 +193,10 @@ final class NaiveServers {
         }
     }
 
+    boolean hasOfferedToForward(final long workerId) {
+        return forwarders.contains(workerId);
+    }
+
     private boolean hosts(final long workerId, final Server server) {
         return server.isOffered ? workerId == server.offeredBy : forwarders.contains(workerId);
     }

@@ -41,9 +41,20 @@ public final class RoutingModel {
         }
         servers.onStep(step);
         partitions.onStep(step);
+        checkWorkersOfPartitions(step.after());
         if (response != null) {
             partitions.onRequest(step, response);
             homes.onRequest(step, response);
+        }
+    }
+
+    private void checkWorkersOfPartitions(final StateView state) {
+        for (final LiveSandbox sandbox : state.sandboxes().values()) {
+            require(
+                    !state.routing().partitions().containsKey(sandbox.functionId())
+                            || servers.hasOfferedToForward(sandbox.workerId()),
+                    "a partition's sandbox is on a worker that reads tenant IDs",
+                    sandbox);
         }
     }
 
