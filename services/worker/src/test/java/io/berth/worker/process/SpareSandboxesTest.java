@@ -12,6 +12,7 @@ import io.berth.code.FunctionRuntime;
 import io.berth.code.Layer;
 import io.berth.code.LogSettings;
 import io.berth.code.SandboxOptions;
+import io.berth.wire.CallAttributes;
 import io.berth.worker.load.HostLoad;
 import io.berth.worker.process.HostDriver.Box;
 import io.berth.worker.runtime.HostPrograms;
@@ -41,7 +42,7 @@ class SpareSandboxesTest extends RealProcesses {
                 logging.getLogger().warning("seen")
                 own = subprocess.check_output(["env", "-0"]).decode().split("\\0")[:-1]
                 return dict(
-                    env=dict(os.environ), child=dict(each.split("=", 1) for each in own),
+                    tenantId=context.tenant_id, env=dict(os.environ), child=dict(each.split("=", 1) for each in own),
                     place=[os.getcwd(), os.listdir(), sys.path, sys.argv, os.listdir("/proc/self/fd")],
                     hour=time.localtime(0).tm_hour, shared=shared.v, format=type(logging.root.handlers[0].formatter).__name__)
             """;
@@ -49,7 +50,7 @@ class SpareSandboxesTest extends RealProcesses {
             """
             const own = () => require("child_process").execFileSync("env", ["-0"]).toString().split("\\0").slice(0, -1);
             const flags = /flags.*/.exec(require("fs").readFileSync("/proc/self/fdinfo/1", "latin1"))[0];
-            exports.h = async () => ({
+            exports.h = async (event, { tenantId }) => ({ tenantId,
               env: process.env, child: Object.fromEntries(own().map((each) => each.split(/=(.*)/s, 2))),
               place: [process.cwd(), require("fs").readdirSync("."), require("module").globalPaths, process.argv, process.execArgv],
               hour: new Date(0).getHours(), shared: require("shared").v,
@@ -205,6 +206,7 @@ class SpareSandboxesTest extends RealProcesses {
 
         assertEquals(before + 1, processes.spareCounts().startsWithSpare());
         assertEquals(usual, inSpare);
+        assertEquals("blue", inSpare.get("tenantId").asText());
         assertEquals(9, inSpare.get("hour").asInt());
         assertEquals(own.get("TEXT"), inSpare.get("child").get("TEXT").asText());
     }
@@ -216,7 +218,7 @@ class SpareSandboxesTest extends RealProcesses {
             return new ObjectMapper()
                     .readTree(
                             box.started()
-                                    .call("")
+                                    .call(0, "", CallAttributes.NONE.withTenantId("blue"))
                                     .text()
                                     .replaceAll(differing + "\": ?\"[^\"]*", "$1\":\""));
         }

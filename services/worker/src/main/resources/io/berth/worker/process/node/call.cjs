@@ -19,6 +19,9 @@ const ON_IDLE = Symbol.for("aws.lambda.beforeExit");
 const NEVER_SETTLED = "the handler's promise never settled";
 const nothing = () => {};
 
+/** @type {string | undefined} Read from the first call, because a sandbox serves only one ID. */
+let tenantId;
+
 /** @param {() => void} listener is never called among concurrent calls. */
 function whenIdle(listener) {
   if (!isConcurrent) Object(globalThis)[ON_IDLE] = listener;
@@ -44,7 +47,9 @@ class Call {
     this.loop = loop;
     this.id = header(head, "\nLambda-Runtime-Aws-Request-Id: ");
     this.traceId = header(head, "\nLambda-Runtime-Trace-Id: ");
-    this.tenantId = header(head, "\nLambda-Runtime-Aws-Tenant-Id: ") || undefined;
+    // The calls with which a spare sandbox rehearses have no head.
+    if (head) tenantId ??= header(head, "\nLambda-Runtime-Aws-Tenant-Id: ");
+    this.tenantId = tenantId || undefined;
   }
 
   event() {
