@@ -182,17 +182,17 @@ public final class SchedulesCommand {
                 TextTable.of(schedules)
                         .column("SCHEDULE", row -> row.get("group") + "/" + row.get("name"))
                         .column("FUNCTION", row -> EventReports.text(row.get("function")))
+                        .column("EXPRESSION", row -> EventReports.text(row.get("expression")))
+                        .column("TIME ZONE", row -> row.get("timeZone"))
+                        .column("ENABLED", row -> row.get("enabled"))
+                        .column("NEXT", row -> EventReports.text(row.get("next")))
+                        .column("FIRED", row -> row.get("fired"))
                         .column(
                                 "ACTION",
                                 row ->
                                         row.get("provisioned") == null
                                                 ? "invoke"
                                                 : "provision " + row.get("provisioned"))
-                        .column("EXPRESSION", row -> EventReports.text(row.get("expression")))
-                        .column("TIME ZONE", row -> row.get("timeZone"))
-                        .column("ENABLED", row -> row.get("enabled"))
-                        .column("NEXT", row -> EventReports.text(row.get("next")))
-                        .column("FIRED", row -> row.get("fired"))
                         .print(out);
                 schedules.stream()
                         .filter(row -> row.get("problem") != null)
