@@ -71,9 +71,11 @@ class InstalledClusterTest {
             startNodes();
             startWorker();
             final String refused = callAndExplain();
+            // The metrics of servers need one, and any HTTP server will do.
+            berth(0, "servers attach pages " + worker + " --health /live");
             scrape();
             assertFinds(
-                    berth(0, "top --interval 500ms"), "LEADER", "shop/hello", "w1 +ACTIVE +0 +1 ");
+                    berth(0, "top --interval 500ms"), "LEADER", "shop/hello", "w1 +ACTIVE +0 +2 ");
             loseNodes(refused);
         }
     }
@@ -158,7 +160,7 @@ class InstalledClusterTest {
                 "--storage.tsdb.path=series",
                 "--web.listen-address=" + prometheus);
         awaitSeries(
-                "sum(up) == 4 and sum(berth_node_leader) == 1 and sum(berth_worker_runs_total) == 1 and sum(berth_sandboxes) == 1");
+                "sum(up) == 4 and sum(berth_node_leader) == 1 and sum(berth_worker_runs_total) == 1 and sum(berth_sandboxes) == 2");
         final List<String> panels = new ArrayList<>();
         try (Stream<Path> dashboards = Files.list(files.resolve("dashboards"))) {
             for (final Path dashboard : dashboards.toList()) {
