@@ -80,6 +80,14 @@ final class AdminAnswers {
         return term == highestTerm;
     }
 
+    /** Whether the response, which may be null, says that the cluster is not initialised yet. */
+    static boolean isTooEarly(final Object answer) {
+        final RejectReason early = RejectReason.NOT_INITIALISED;
+        return answer instanceof AdminReply reply && reply.reason() == early
+                || answer instanceof Page<?> page && page.reason() == early
+                || answer instanceof AdminVersions.Page versions && versions.reason() == early;
+    }
+
     /** Forgets the highest term, because a restored cluster may be in a lower one. */
     void onConnected() {
         highestTerm = Long.MIN_VALUE;

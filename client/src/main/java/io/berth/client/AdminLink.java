@@ -102,9 +102,7 @@ final class AdminLink implements AdminChannel {
             }
             lastPollNs = nowNs;
             int work = link.poll(nowNs);
-            if (answer instanceof AdminReply reply
-                    && reply.reason() == RejectReason.NOT_INITIALISED
-                    && nowNs - startNs < timeoutNs - RESEND_NS) {
+            if (AdminAnswers.isTooEarly(answer) && nowNs - startNs < timeoutNs - RESEND_NS) {
                 // A new cluster's leader is about to initialise it.
                 answer = null;
                 copiesSent = 0;
