@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.berth.concurrent.BackgroundThread;
-import io.berth.metrics.HttpServers;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -34,6 +33,7 @@ public final class TlsServer implements AutoCloseable {
     public static final int UPGRADE_REQUIRED = 426;
 
     private static final int HANDSHAKE_RECORD = 22;
+    private static final int BACKLOG = 256;
     private static final int SWEEP_MS = 1_000;
     private static final long RETRY_MS = 100;
 
@@ -65,7 +65,7 @@ public final class TlsServer implements AutoCloseable {
         this.threads = threads;
         listener = new ServerSocket();
         try {
-            listener.bind(address, HttpServers.MAX_CONNECTIONS);
+            listener.bind(address, BACKLOG);
             listener.setSoTimeout(SWEEP_MS);
         } catch (final IOException ex) {
             listener.close();
