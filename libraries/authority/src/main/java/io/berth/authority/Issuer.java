@@ -2,6 +2,7 @@ package io.berth.authority;
 
 import io.berth.tls.IssuedCertificate;
 import io.berth.tls.ServerRole;
+import io.berth.tls.WorkerNames;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -50,7 +52,7 @@ public final class Issuer {
     }
 
     /**
-     * Returns a server's certificate for a role, and for these host names and IP addresses, if any.
+     * Returns a server's certificate for a role, and for a front end's hosts or a worker's name.
      */
     public static X509Certificate issue(
             final MasterKey master,
@@ -59,18 +61,23 @@ public final class Issuer {
             final List<String> names,
             final Duration life)
             throws IOException {
-        // The extension cannot be empty, so it then gets a name that no host can have.
+        // The extension cannot be empty, and scrapers check a name: this one no host can have.
         final GeneralName[] alternatives =
-                (names.isEmpty() ? List.of("berth.invalid") : names)
-                        .stream()
-                                .map(
-                                        name ->
+                Stream.concat(
+                                role != ServerRole.FRONT_END || names.isEmpty()
+                                        ? Stream.of(
                                                 new GeneralName(
-                                                        IPAddress.isValid(name)
-                                                                ? GeneralName.iPAddress
-                                                                : GeneralName.dNSName,
-                                                        name))
-                                .toArray(GeneralName[]::new);
+                                                        GeneralName.dNSName, "berth.invalid"))
+                                        : Stream.empty(),
+                                names.stream().map(name -> alternative(role, name)))
+                        .toArray(GeneralName[]::new);
+        // A node also shows its certificate when it opens a link to another.
+        final KeyPurposeId[] purposes =
+                role == ServerRole.NODE
+                        ? new KeyPurposeId[] {
+                            KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
+                        }
+                        : new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
         try {
             return sign(
                     begin(master.authority().getSubjectX500Principal(), role.subject(), key, life)
@@ -83,7 +90,7 @@ public final class Issuer {
                             .addExtension(
                                     Extension.extendedKeyUsage,
                                     false,
-                                    new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
+                                    new ExtendedKeyUsage(purposes))
                             .addExtension(
                                     Extension.subjectAlternativeName,
                                     false,
@@ -98,6 +105,14 @@ public final class Issuer {
         } catch (final GeneralSecurityException | OperatorCreationException ex) {
             throw failure(ex);
         }
+    }
+
+    private static GeneralName alternative(final ServerRole role, final String name) {
+        if (role == ServerRole.WORKER) {
+            return new GeneralName(GeneralName.uniformResourceIdentifier, WorkerNames.uriOf(name));
+        }
+        return new GeneralName(
+                IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name);
     }
 
     static X509Certificate selfSigned(final KeyPair pair) throws IOException {

@@ -148,7 +148,7 @@ class ControlOverTlsTest {
 
     @Test
     void shouldKeepClustersApartAndCoverTheAddressesThatTheyName() throws IOException {
-        ClusterTls.saveForUser(directory, "a.invalid:1", master.authority());
+        ClusterTls.saveForUser(directory, "a.invalid:1", master.authority(), false);
         final AnyNode nodes = new AnyNode("unknown.invalid:1,a.invalid:1", () -> null);
         assertTrue(Files.exists(directory.resolve("ca/a.invalid-1.crt")));
         assertTrue(nodes.learn("b.invalid:1").get(0).isPrivate());

@@ -92,19 +92,28 @@ public final class ClusterTls {
      * Makes this and later commands of the user require TLS for a cluster.
      *
      * @param configDirectory the user's {@code ~/.config/berth}, which need not exist.
+     * @param requiresLinks whether they must also refuse UDP.
      */
     public static void saveForUser(
-            final Path configDirectory, final String ingress, final X509Certificate ca)
+            final Path configDirectory,
+            final String ingress,
+            final X509Certificate ca,
+            final boolean requiresLinks)
             throws IOException {
         for (final String address : IngressEndpoints.addresses(ingress)) {
             final Path file = fileOf(configDirectory, address);
             DurableFiles.createDirectories(file.getParent());
-            DurableFiles.write(file, PemFile.format(ca).getBytes(UTF_8));
+            DurableFiles.write(file, textOf(ca, requiresLinks).getBytes(UTF_8));
             GIVEN.put(
                     address,
                     new ClusterTls(
                             new TlsSettings(TlsSettings.Mode.REQUIRED, file), fingerprint(ca)));
         }
+    }
+
+    /** Returns the content of a CA's file. */
+    public static String textOf(final X509Certificate ca, final boolean requiresLinks) {
+        return PemFile.format(ca) + (requiresLinks ? LinkSettings.REQUIRED_LINE + '\n' : "");
     }
 
     /**
@@ -180,6 +189,32 @@ public final class ClusterTls {
 
     public boolean isOn() {
         return settings.isOn();
+    }
+
+    /**
+     * Returns whether this process uses links with the cluster at these addresses.
+     *
+     * @throws ConfigurationException if the environment asks for links, but names no CA.
+     */
+    public LinkSettings links(final List<String> addresses) {
+        if (settings.links() != null) {
+            return settings.links();
+        }
+        final LinkSettings asked = LinkSettings.ofEnvironment();
+        if (!isOn()) {
+            if (asked != null && asked.isRequired()) {
+                throw new ConfigurationException(
+                        "links are required, but the cluster's CA is not known: name its ca.crt in "
+                                + VARIABLE);
+            }
+            return LinkSettings.OFF;
+        }
+        if (asked != null) {
+            return asked;
+        }
+        return isOfVariable && addresses.stream().allMatch(ClusterTls::isLoopback)
+                ? LinkSettings.OPTIONAL
+                : LinkSettings.ofAuthority(settings.authority());
     }
 
     /** Whether no request to this address can cross a network in clear text. */

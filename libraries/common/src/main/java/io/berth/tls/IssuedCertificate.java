@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -24,6 +25,7 @@ public final class IssuedCertificate {
     private final X509Certificate own;
     private final X509Certificate authority;
     private final SSLContext context;
+    private final SSLContext nodeContext;
 
     public IssuedCertificate(
             final PrivateKey key, final X509Certificate own, final X509Certificate authority)
@@ -35,11 +37,25 @@ public final class IssuedCertificate {
             // The store stays in memory, where PKCS #12 would only spend time on deriving keys.
             final KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
-            store.setKeyEntry("own", key, new char[0], new X509Certificate[] {own, authority});
+            store.setKeyEntry(
+                    "own",
+                    key,
+                    new char[0],
+                    own.equals(authority)
+                            ? new X509Certificate[] {own}
+                            : new X509Certificate[] {own, authority});
             final KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
             keys.init(store, new char[0]);
             context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), new TrustManager[0], null);
+            nodeContext = SSLContext.getInstance(TlsClient.PROTOCOL);
+            final RoleTrust nodes =
+                    new RoleTrust(
+                            new TlsClient.Expected(
+                                    HexFormat.of().formatHex(ClusterTls.fingerprint(authority)),
+                                    ServerRole.NODE,
+                                    null));
+            nodeContext.init(keys.getKeyManagers(), new TrustManager[] {nodes}, null);
         } catch (final GeneralSecurityException ex) {
             throw new IOException("the certificate cannot be used: " + ex.getMessage(), ex);
         }
@@ -91,6 +107,13 @@ public final class IssuedCertificate {
 
     public SSLContext context() {
         return context;
+    }
+
+    /**
+     * Returns a context that shows this certificate, and trusts nodes as servers and as clients.
+     */
+    public SSLContext nodeContext() {
+        return nodeContext;
     }
 
     public Instant expires() {

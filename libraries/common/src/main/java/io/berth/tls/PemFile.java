@@ -143,7 +143,7 @@ public final class PemFile {
         return length;
     }
 
-    private static byte[] der(final int tag, final byte[]... parts) {
+    static byte[] der(final int tag, final byte[]... parts) {
         final int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(tag);

@@ -14,9 +14,7 @@ import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/**
- * Trusts the servers of one role under one CA, at any address. Servers send the CA in their chain.
- */
+/** Trusts the peers of one role under one CA, at any address. Peers send the CA in their chain. */
 final class RoleTrust extends X509ExtendedTrustManager {
     private final TlsClient.Expected expected;
 
@@ -96,7 +94,7 @@ final class RoleTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(final X509Certificate[] chain, final String type)
             throws CertificateException {
-        throw new CertificateException("clients log in with keys");
+        checkServerTrusted(chain, type);
     }
 
     @Override

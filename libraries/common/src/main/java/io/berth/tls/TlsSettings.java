@@ -15,8 +15,9 @@ import java.util.List;
  * Whether a process encrypts its control requests.
  *
  * @param authority the file of the CA's certificate, which is read only if TLS is on.
+ * @param links null for a program without a settings file; see {@link ClusterTls#links}.
  */
-public record TlsSettings(Mode mode, Path authority) {
+public record TlsSettings(Mode mode, Path authority, LinkSettings links) {
     public static final String KEY = "berth.tls";
     public static final String CA = "berth.tls.ca";
 
@@ -33,10 +34,14 @@ public record TlsSettings(Mode mode, Path authority) {
         REQUIRED
     }
 
+    public TlsSettings(final Mode mode, final Path authority) {
+        this(mode, authority, null);
+    }
+
     public static TlsSettings read(final ProcessProperties properties) {
+        final Mode mode = properties.choice(KEY, Mode.class, Mode.OFF);
         return new TlsSettings(
-                properties.choice(KEY, Mode.class, Mode.OFF),
-                properties.pathOrSibling(CA, CA_FILE));
+                mode, properties.pathOrSibling(CA, CA_FILE), LinkSettings.read(properties, mode));
     }
 
     public boolean isOn() {

@@ -13,7 +13,8 @@ import java.util.List;
  * Asks a node to certify a key. The private key never leaves its host.
  *
  * @param publicKey an elliptic curve key in X.509's encoding.
- * @param names the host names and IP addresses of a front end; none for a worker.
+ * @param names the host names and IP addresses of a front end, or the name of a worker that has
+ *     links.
  * @param tenant the tenant that must exist, or an empty string.
  */
 public record CertificateRequest(

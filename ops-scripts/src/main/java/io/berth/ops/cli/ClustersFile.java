@@ -9,6 +9,7 @@ import io.berth.errors.UserError;
 import io.berth.ops.local.PropertiesFile;
 import io.berth.storage.PrivateFiles;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -92,8 +93,8 @@ public final class ClustersFile {
                 ClusterTls.saveForUser(
                         file.getParent(),
                         nodes.current(),
-                        new TlsSettings(TlsSettings.Mode.REQUIRED, authority.get())
-                                .readAuthority());
+                        new TlsSettings(TlsSettings.Mode.REQUIRED, authority.get()).readAuthority(),
+                        LinkSettings.ofAuthority(authority.get()).isRequired());
                 PropertiesFile.update(
                         file,
                         Map.of(

@@ -197,7 +197,7 @@ abstract class HostCommand extends WritingCommand implements RunsCommands {
     private void remember(final Set<HostRole> roles, final Admission cluster, final String ingress)
             throws IOException {
         final X509Certificate authority = HostFiles.certificate(cluster.authority());
-        ClusterTls.saveForUser(KeyFinder.usersFile().getParent(), ingress, authority);
+        ClusterTls.saveForUser(KeyFinder.usersFile().getParent(), ingress, authority, false);
         if (roles.contains(HostRole.OPERATOR)) {
             final String name =
                     ClustersFile.JOINED

@@ -80,7 +80,8 @@ class TurningOnTlsTest {
         ClusterTls.saveForUser(
                 directory,
                 cluster.ingress(),
-                new TlsSettings(TlsSettings.Mode.REQUIRED, ca).readAuthority());
+                new TlsSettings(TlsSettings.Mode.REQUIRED, ca).readAuthority(),
+                false);
         restartAll("required");
 
         final List<String> acknowledged = traffic.stop();

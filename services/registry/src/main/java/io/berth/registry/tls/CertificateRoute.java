@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
  */
 public final class CertificateRoute implements ControlRoute {
     private static final int MAX_NAMES = 256;
+    private static final int MAX_NAME_LENGTH = 253;
     private static final Pattern NAME = Pattern.compile("(\\*\\.)?[\\w.:-]{1,253}");
 
     private final OwnNode node;
@@ -69,7 +70,13 @@ public final class CertificateRoute implements ControlRoute {
             require(
                     mayDoEverything || grant.role() == KeyRole.WORKER,
                     "this needs a worker's key: add it with 'berth keys add --role worker'");
-            require(wanted.names().isEmpty(), "a worker's certificate names no host");
+            require(
+                    wanted.names().isEmpty()
+                            || wanted.names().size() == 1
+                                    && wanted.names().get(0).length() <= MAX_NAME_LENGTH
+                                    && (mayDoEverything
+                                            || wanted.names().get(0).equals(grant.name())),
+                    "a worker's certificate names only the worker whose key asks for it");
         } else {
             // The owner of only some tenants could otherwise pose as the front end of the others.
             require(
