@@ -16,6 +16,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.berth</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
     <!-- For workers and front ends, whose event loops run the media driver. Clients do not need it. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><optional>true</optional></dependency>

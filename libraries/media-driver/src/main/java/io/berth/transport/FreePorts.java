@@ -102,11 +102,18 @@ public final class FreePorts {
 
     /** Returns the lower of two adjacent free ports, as a worker needs. */
     public int nextPair() {
-        int port = next();
-        for (int upper = next(); upper != port + 1; upper = next()) {
-            port = upper;
+        return nextRun(2);
+    }
+
+    /** Returns the first of this many adjacent free ports. */
+    public int nextRun(final int length) {
+        int first = next();
+        for (int last = first; last < first + length - 1; ) {
+            final int port = next();
+            first = port == last + 1 ? first : port;
+            last = port;
         }
-        return port;
+        return first;
     }
 
     /** Returns whether the loopback port can be bound for both UDP and TCP. */

@@ -16,6 +16,7 @@ enum Targets {
     ADMIN_ANSWER(
             AdminAnswerTarget.class, AdminAnswerTarget::fuzzerTestOneInput, Seeds::adminAnswers),
     FRAGMENT(FragmentTarget.class, FragmentTarget::fuzzerTestOneInput, Seeds::fragments),
+    LINK_FRAME(LinkFrameTarget.class, LinkFrameTarget::fuzzerTestOneInput, LinkFrameTarget::seeds),
     SNAPSHOT(SnapshotTarget.class, SnapshotTarget::fuzzerTestOneInput, Seeds::snapshots),
     TRACE(TraceTarget.class, TraceTarget::fuzzerTestOneInput, Seeds::traces),
     CONFIGURATION(

@@ -69,7 +69,7 @@ class LayersTest {
             """
             common
             function-api
-            media-driver
+            media-driver common
             support
             sbe-schemas   common
             isolation     common
@@ -101,7 +101,7 @@ class LayersTest {
             benchmarks    PROOF
             simulation    PROOF worker history
             drills        PROOF code-store event-client http-routes catalog invoker function-api
-            drills        worker front-end event-store ops-scripts history benchmarks simulation
+            drills authority worker front-end event-store ops-scripts history benchmarks simulation
             """;
 
     @Test
