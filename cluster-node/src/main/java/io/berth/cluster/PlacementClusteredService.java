@@ -171,7 +171,8 @@ public final class PlacementClusteredService implements ClusteredService {
         }
         for (final ClientSession session : cluster.clientSessions()) {
             access.take(session.id(), session.encodedPrincipal());
-            roster.onSessionOpen(session.id(), session.responseChannel());
+            roster.onSessionOpen(
+                    session.id(), session.responseChannel(), session.responseStreamId());
         }
         skips.startAt(cluster.logPosition());
         isStarted = true;
@@ -182,7 +183,7 @@ public final class PlacementClusteredService implements ClusteredService {
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
         access.onSessionOpen(session.id(), session.encodedPrincipal());
-        roster.onSessionOpen(session.id(), session.responseChannel());
+        roster.onSessionOpen(session.id(), session.responseChannel(), session.responseStreamId());
     }
 
     @Override

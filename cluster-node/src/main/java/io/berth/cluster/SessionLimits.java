@@ -1,5 +1,8 @@
 package io.berth.cluster;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
 /** A node's session limits and its counts of open sessions. Thread-safe. */
 public final class SessionLimits {
     private static final int LEAST_KEPT = 4;
@@ -7,6 +10,7 @@ public final class SessionLimits {
     private static final int SHARE_KEPT = 16;
 
     private final int forCallers;
+    private final Map<Long, ResponseTarget> targets = new ConcurrentHashMap<>();
     private volatile int open;
     private volatile int workers;
     private volatile int clients;
@@ -16,6 +20,11 @@ public final class SessionLimits {
     /** Once {@code forCallers} sessions are open, callers get only {@link #reserved} sessions. */
     public SessionLimits(final int forCallers) {
         this.forCallers = forCallers;
+    }
+
+    /** Returns where each open session receives its responses, by its ID. */
+    public Map<Long, ResponseTarget> targets() {
+        return targets;
     }
 
     public int forCallers() {

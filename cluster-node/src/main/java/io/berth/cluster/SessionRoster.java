@@ -83,7 +83,8 @@ final class SessionRoster {
         term = newTerm;
     }
 
-    void onSessionOpen(final long sessionId, final String responseChannel) {
+    void onSessionOpen(final long sessionId, final String responseChannel, final int streamId) {
+        limits.targets().put(sessionId, ResponseTarget.of(responseChannel, streamId));
         final Matcher endpoint = HOST.matcher(responseChannel);
         sessions.put(sessionId, new Session(endpoint.find() ? endpoint.group(1) : "?"));
         newest = Math.max(newest, sessionId);
@@ -91,6 +92,7 @@ final class SessionRoster {
     }
 
     void onSessionClose(final long sessionId) {
+        limits.targets().remove(sessionId);
         final Session closed = sessions.remove(sessionId);
         if (closed != null) {
             countAs(closed, Use.UNKNOWN);

@@ -13,7 +13,7 @@ import io.berth.node.repair.NodeIntegrity;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.CodeKeeper;
 import io.berth.placement.view.ClusterOverview;
-import io.berth.transport.StalledPaths;
+import io.berth.transport.NetworkMetrics;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -88,7 +88,7 @@ final class NodeMonitor implements Monitored {
 
     @Override
     public void collect(final Samples samples) {
-        samples.add(StalledPaths.METRIC, StalledPaths.HELP, StalledPaths.count());
+        NetworkMetrics.addTo(samples::add);
         samples.add(
                 "berth_node_ready",
                 "1 if the node is the leader, or a follower without lag",

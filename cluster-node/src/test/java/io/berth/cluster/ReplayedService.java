@@ -202,6 +202,7 @@ final class ReplayedService {
 
     private static ClientSession sessionOf(final SessionOpenEventDecoder open) {
         final long id = open.clusterSessionId();
+        final int responseStreamId = open.responseStreamId();
         final String responseChannel = open.responseChannel();
         final byte[] principal = new byte[open.encodedPrincipalLength()];
         open.getEncodedPrincipal(principal, 0, principal.length);
@@ -210,6 +211,7 @@ final class ReplayedService {
                 (method, arguments) ->
                         switch (method) {
                             case "id" -> id;
+                            case "responseStreamId" -> responseStreamId;
                             case "responseChannel" -> responseChannel;
                             case "encodedPrincipal" -> principal;
                             case "isClosing" -> false;

@@ -23,11 +23,11 @@ class SessionRosterTest {
     @Test
     void shouldTellOperatorsWhoHoldsTheSessions() {
         roster.onNewTerm(3);
-        roster.onSessionOpen(1, "aeron:udp?endpoint=10.0.0.1:4000|term-length=64k");
-        roster.onSessionOpen(2, "aeron:udp?term-length=64k|endpoint=10.0.0.2:4000");
-        roster.onSessionOpen(3, "aeron:udp?endpoint=10.0.0.2:4001");
-        roster.onSessionOpen(4, "aeron:udp?endpoint=[::1]:4001");
-        roster.onSessionOpen(5, "\u001b[2J");
+        roster.onSessionOpen(1, "aeron:udp?endpoint=10.0.0.1:4000|term-length=64k", 0);
+        roster.onSessionOpen(2, "aeron:udp?term-length=64k|endpoint=10.0.0.2:4000", 0);
+        roster.onSessionOpen(3, "aeron:udp?endpoint=10.0.0.2:4001", 0);
+        roster.onSessionOpen(4, "aeron:udp?endpoint=[::1]:4001", 0);
+        roster.onSessionOpen(5, "\u001b[2J", 0);
         send(1, WorkerHelloEncoder.TEMPLATE_ID);
         send(2, InvokeEncoder.TEMPLATE_ID);
         send(3, InvokeEncoder.TEMPLATE_ID);

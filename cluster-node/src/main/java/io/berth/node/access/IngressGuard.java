@@ -10,6 +10,8 @@ import io.aeron.cluster.codecs.SessionConnectRequestDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.berth.cluster.ResponseTarget;
+import io.berth.link.DatagramLinks;
 import io.berth.node.member.NodeAccess;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.schemas.protocol.ResumeSessionDecoder;
@@ -51,6 +53,9 @@ public final class IngressGuard implements ControlledFragmentHandler {
     private Image requester;
     private String responseChannel = "";
 
+    /** Null without links. With them, the driver shares the consensus thread. */
+    private DatagramLinks links;
+
     public IngressGuard(final NodeAccess access) {
         this.access = access;
     }
@@ -68,6 +73,21 @@ public final class IngressGuard implements ControlledFragmentHandler {
                 ((ControlledFragmentAssembler) AeronMember.INGRESS_ASSEMBLER.read(adapter))
                         .delegate();
         AeronMember.INGRESS_ASSEMBLER.write(adapter, new IngressAssembler(this));
+    }
+
+    public void follow(final DatagramLinks ofDriver) {
+        links = ofDriver;
+    }
+
+    /**
+     * Returns whether the connect request being handled has come over UDP, although links are
+     * required.
+     */
+    boolean isRequestExcepted() {
+        return links != null
+                && requester != null
+                && links.udp().isRequired()
+                && !links.isLinked(requester.sessionId());
     }
 
     /** Returns the response channel of the connect request being handled. */
@@ -142,6 +162,13 @@ public final class IngressGuard implements ControlledFragmentHandler {
                 return false;
             }
             responseChannel = request.wrapAndApplyHeader(buffer, offset, header).responseChannel();
+            if (links != null
+                    && !links.mayRespondAt(
+                            image.sessionId(),
+                            ResponseTarget.of(responseChannel, 0).address(),
+                            request.responseStreamId())) {
+                return false;
+            }
             window = windowOfRequest();
             // A sender that has closed its stream has given up.
             return image.endOfStreamPosition() == Long.MAX_VALUE;

@@ -47,6 +47,7 @@ public final class SessionAuthenticator implements Authenticator {
         private PublicKey key;
         private boolean isCaller;
         private boolean isOperator;
+        private boolean isExcepted;
         private int nodeId;
 
         /** The challenge to sign, or null if none was sent or the peer has been refused. */
@@ -93,6 +94,7 @@ public final class SessionAuthenticator implements Authenticator {
                 applicant.key == null
                         ? Principal.NO_NODE
                         : NodeSession.memberAt(guard.responseChannel(), configuration.memberList());
+        applicant.isExcepted = guard.isRequestExcepted();
         applicants.put(sessionId, applicant);
         guard.bindToRequest(sessionId);
     }
@@ -176,6 +178,10 @@ public final class SessionAuthenticator implements Authenticator {
         final Grant grant = list.find(applicant.key);
         if (refusal != null && applicant.nodeId == Principal.NO_NODE) {
             tell(session, applicant, SessionCredentials.refused(refusal));
+            return true;
+        }
+        if (applicant.isExcepted && grant != null && grant.mayDoEverything()) {
+            tell(session, applicant, SessionCredentials.refused(Refusal.NEEDS_LINK));
             return true;
         }
         if (hasNoRoom(applicant, grant, nowMs)) {

@@ -167,6 +167,10 @@ public class GroupContext extends MemberContext {
         return candidacy;
     }
 
+    IngressGuard guard() {
+        return guard;
+    }
+
     StepDown stepDown() {
         return stepDown;
     }

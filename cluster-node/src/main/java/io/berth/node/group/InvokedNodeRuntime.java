@@ -6,6 +6,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.berth.node.aeron.SessionWarmUp;
 import io.berth.node.member.NodeStartException;
+import io.berth.transport.LinkedDriver;
 import io.berth.transport.PrivateDriver;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -88,11 +89,11 @@ final class InvokedNodeRuntime implements AeronRuntime {
     private void launch() {
         driver = PrivateDriver.launch(ctx.driverContext());
         ctx.makeDirectories();
-        archive = InvokedArchive.launch(ctx, driver.sharedAgentInvoker());
+        final AgentInvoker driverInvoker = LinkedDriver.invoker(driver, ctx.waits().node());
+        archive = InvokedArchive.launch(ctx, driverInvoker);
         aeron =
                 Aeron.connect(
-                        ctx.invokedAeronContext(driver.sharedAgentInvoker())
-                                .clientName("consensus-module"));
+                        ctx.invokedAeronContext(driverInvoker).clientName("consensus-module"));
         if (SessionWarmUp.isFor(ctx.configuration().maxSessions())) {
             SessionWarmUp.run(aeron);
         }

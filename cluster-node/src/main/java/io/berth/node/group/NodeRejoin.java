@@ -11,6 +11,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.AuthoritySurvey;
+import io.berth.link.DatagramLinks;
 import io.berth.node.disk.Recovery;
 import io.berth.node.member.MemberEndpoints;
 import io.berth.node.member.Membership;
@@ -24,6 +25,7 @@ import io.berth.storage.DurableFiles;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverSetup;
+import io.berth.transport.LinkedDriver;
 import io.berth.transport.PrivateDriver;
 import java.io.File;
 import java.io.IOException;
@@ -39,6 +41,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.agrona.collections.LongArrayList;
+import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
@@ -99,12 +102,14 @@ public final class NodeRejoin implements AutoCloseable {
                         ctx.driverContext()
                                 .threadingMode(ThreadingMode.INVOKER)
                                 .dirDeleteOnShutdown(true));
+        final AgentInvoker driverInvoker =
+                LinkedDriver.invoker(driver, ctx.waits() == null ? null : ctx.waits().node());
         Archive launched = null;
         try {
             ctx.makeDirectories();
             launched =
                     Archive.launch(
-                            ctx.archiveContext(driver.sharedAgentInvoker())
+                            ctx.archiveContext(driverInvoker)
                                     // A damaged node must not report an empty log, or others might
                                     // start a new cluster.
                                     .controlChannelEnabled(!isDamaged)
@@ -113,7 +118,7 @@ public final class NodeRejoin implements AutoCloseable {
                                                     .controlMtuLength(DriverSetup.DATAGRAM_LENGTH)
                                                     .controlResponseChannel(responseChannel()))
                                     .threadingMode(ArchiveThreadingMode.INVOKER));
-            aeron = Aeron.connect(ctx.invokedAeronContext(driver.sharedAgentInvoker()));
+            aeron = Aeron.connect(ctx.invokedAeronContext(driverInvoker));
             fetchedPosition =
                     aeron.addCounter(FETCHED_POSITION_TYPE_ID, NodeOperations.FETCHED_POSITION);
         } catch (final RuntimeException failure) {
@@ -311,9 +316,15 @@ public final class NodeRejoin implements AutoCloseable {
                     "this node has no data and waits for nodes "
                             + silent
                             + ", which may have the Raft log: start them; a new cluster starts once all"
-                            + " its nodes are running");
+                            + " its nodes are running"
+                            + linkProblem());
         }
         return step;
+    }
+
+    private String linkProblem() {
+        final DatagramLinks links = ctx.waits() == null ? null : ctx.waits().node().links();
+        return links == null || links.problem().isEmpty() ? "" : " (" + links.problem() + ")";
     }
 
     private MemberData dataOf(final MemberEndpoints member) {

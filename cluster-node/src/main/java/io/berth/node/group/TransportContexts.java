@@ -37,6 +37,10 @@ final class TransportContexts {
     static MediaDriver.Context driver(final GroupContext ctx) {
         final NodeConfiguration configuration = ctx.configuration();
         final boolean dev = configuration.profile() == NodeProfile.DEV;
+        if (dev) {
+            NodeLinks.open(ctx, ctx.waits().node());
+            ctx.guard().follow(ctx.waits().node().links());
+        }
         final MemberSources sources = new MemberSources(configuration, ctx.access(), ctx.log());
         final MediaDriver.Context driver =
                 DriverSetup.newContext(

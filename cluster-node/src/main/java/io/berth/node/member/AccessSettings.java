@@ -7,6 +7,7 @@ import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.schemas.protocol.KeyRole;
 import io.berth.tls.IssuedCertificate;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
 import io.berth.wire.Grant;
 import io.berth.wire.PublicKey;
@@ -31,6 +32,7 @@ public record AccessSettings(
         Path masterKey,
         TlsSettings tls,
         Duration certificateLife) {
+    private static final int MAX_PORT = 65_535;
     private static final String OPERATOR = "berth.keys.operator";
     public static final String SOURCES = "berth.cluster.sources";
 
@@ -62,6 +64,43 @@ public record AccessSettings(
                                     TimeUnit.DAYS.toNanos(365))));
         } catch (final IllegalArgumentException problem) {
             throw new ConfigurationException(OPERATOR + ": " + problem.getMessage());
+        }
+    }
+
+    /** Throws a {@link ConfigurationException} if links are on, but cannot work for this group. */
+    void checkLinks(final NodeProfile profile, final List<MemberEndpoints> members) {
+        if (!tls.links().isOn()) {
+            return;
+        }
+        if (profile == NodeProfile.LOW_LATENCY) {
+            throw new ConfigurationException(
+                    "the profile low-latency uses UDP: set "
+                            + LinkSettings.KEY
+                            + "=off in the whole cluster, on a private network");
+        }
+        for (final MemberEndpoints member : members) {
+            final int linkPort = MemberEndpoints.port(member.ingress()) + LinkSettings.PORT_OFFSET;
+            final String link = MemberEndpoints.host(member.ingress()) + ':' + linkPort;
+            if (linkPort > MAX_PORT
+                    || members.stream()
+                            .anyMatch(
+                                    other ->
+                                            other.ingress().equals(link)
+                                                    || other.consensus().equals(link))) {
+                throw new ConfigurationException(
+                        "%s: member %s needs the TCP port %s, which is not free: leave six ports for each member in %s"
+                                .formatted(
+                                        LinkSettings.KEY, member.id(), link, MemberEndpoints.KEY));
+            }
+            if (Arrays.stream(member.endpoints())
+                            .map(one -> MemberEndpoints.port(one[1]))
+                            .distinct()
+                            .count()
+                    < member.endpoints().length) {
+                throw new ConfigurationException(
+                        "%s: member %s has two endpoints with the same port: give each its own in %s"
+                                .formatted(LinkSettings.KEY, member.id(), MemberEndpoints.KEY));
+            }
         }
     }
 

@@ -122,6 +122,8 @@ public record NodeConfiguration(
         final int logTerm =
                 properties.termLength("berth.log.term", profile.logTermLength, 1 << 20, 256 << 20);
         final int segment = segmentLength(properties, logTerm);
+        final AccessSettings access = AccessSettings.read(properties);
+        access.checkLinks(profile, members);
         final NodeConfiguration configuration =
                 new NodeConfiguration(
                         nodeId,
@@ -131,7 +133,7 @@ public record NodeConfiguration(
                         profile,
                         failover,
                         keys,
-                        AccessSettings.read(properties),
+                        access,
                         properties.number("berth.sessions.max", DEFAULT_SESSIONS, 1, 1_000),
                         sessionTimeoutNs(properties),
                         electionLimitNs(properties, failover),

@@ -1,5 +1,6 @@
 package io.berth.node.member;
 
+import static io.berth.testing.Texts.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -130,5 +131,23 @@ class NodeConfigurationTest {
         assertTrue(failure.getMessage().contains(key), failure.getMessage());
         assertTrue(failure.getMessage().contains(expected), failure.getMessage());
         assertEquals(1, failure.getMessage().lines().count());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "berth.profile; low-latency; set berth.links=off",
+                "berth.cluster.members; 1,a:1,a:2,a:3,a:4,a:5|2,a:6,a:7,a:8,a:9,a:10; needs the TCP port a:6",
+                "berth.cluster.members; 1,a:65531,a:2,a:3,a:4,a:5; needs the TCP port a:65536",
+                "berth.cluster.members; 1,a:1,b:1,a:3,a:4,a:5; two endpoints with the same port"
+            })
+    void shouldRefuseLinksWhereTheyCannotWork(
+            final String key, final String value, final String cause) {
+        file.setProperty("berth.tls", "required");
+        file.setProperty("berth.links", "optional");
+        file.setProperty(key, value);
+
+        assertHas(assertThrows(ConfigurationException.class, this::read).getMessage(), cause);
     }
 }

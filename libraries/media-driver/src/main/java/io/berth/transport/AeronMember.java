@@ -18,6 +18,8 @@ import java.lang.reflect.Method;
  */
 public enum AeronMember {
     AERON_DIRECTORY(DRIVER, "CommonContext", "File aeronDirectory"),
+    CONDUCTOR_PROXY(
+            DRIVER, "driver.MediaDriver$Context", "DriverConductorProxy driverConductorProxy"),
     RECEIVER_PROXY(DRIVER, "driver.MediaDriver$Context", "ReceiverProxy receiverProxy"),
     RECEIVER(DRIVER, "driver.ReceiverProxy", "Receiver receiver"),
     PUBLICATION_IMAGES(DRIVER, "driver.Receiver", "PublicationImage[] publicationImages"),

@@ -11,17 +11,21 @@ import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.media.UdpChannelTransport;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.berth.link.DatagramLinks;
+import io.berth.link.LinkedPort;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 import org.agrona.collections.Hashing;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -31,6 +35,9 @@ import org.agrona.concurrent.status.AtomicCounter;
  * Runs on the driver's receiver thread.
  */
 class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
+    /** Aeron stops responding to a destination's sender after this silence. */
+    private static final long SENDER_TIMEOUT_NS = 5_000_000_000L;
+
     private final SocketWaiter waiter;
     private final ArrivalListener listener;
     private final Predicate<InetAddress> sources;
@@ -43,13 +50,19 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     /** Null unless this endpoint receives responses on a port that the driver chooses. */
     private final Pinholes pinholes;
 
+    /** Null if the driver has no links. */
+    private final DatagramLinks links;
+
+    /** With links, the port of each transport by its index. */
+    private final Int2ObjectHashMap<LinkedPort> ports = new Int2ObjectHashMap<>();
+
     private long pinholesNs;
     private WatchedSocket socket;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
-    private DataHeaderFlyweight data;
-    private SetupFlyweight setup;
-    private RttMeasurementFlyweight roundTrip;
+    private final DataHeaderFlyweight data = new DataHeaderFlyweight();
+    private final SetupFlyweight setup = new SetupFlyweight();
+    private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
 
     /**
      * @param waiter watches this endpoint's sockets, or is null if the driver polls.
@@ -66,6 +79,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         super(udpChannel, dispatcher, statusIndicator, context);
         this.waiter = waiter;
         this.sources = sources;
+        links = waiter == null ? null : waiter.links();
         this.pinholes =
                 udpChannel.hasExplicitEndpoint() && udpChannel.remoteData().getPort() == 0
                         ? pinholes
@@ -87,6 +101,90 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         if (waiter != null) {
             socket = waiter.add(receiveDatagramChannel);
         }
+        openPort(this, 0);
+    }
+
+    private void openPort(final UdpChannelTransport transport, final int index) {
+        if (links != null) {
+            final InetSocketAddress wanted = transport.udpChannel().remoteData();
+            ports.put(
+                    index,
+                    links.openPort(
+                            new InetSocketAddress(
+                                    wanted.getAddress(),
+                                    transport.receiveDatagramChannel().socket().getLocalPort()),
+                            wanted.getPort() == 0,
+                            context.imageLivenessTimeoutNs(),
+                            (buffer, length, source) -> onLinked(buffer, length, source, index)));
+        }
+    }
+
+    @Override
+    public int incRefToStream(final int streamId) {
+        final int count = super.incRefToStream(streamId);
+        if (count == 1 && ports.containsKey(0)) {
+            ports.get(0).onSubscribed(streamId);
+        }
+        return count;
+    }
+
+    @Override
+    public int decRefToStream(final int streamId) {
+        final int count = super.decRefToStream(streamId);
+        if (count == 0 && ports.containsKey(0)) {
+            ports.get(0).onUnsubscribed(streamId);
+        }
+        return count;
+    }
+
+    private void onLinked(
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int index) {
+        bytesReceived.getAndAddRelease(length);
+        try {
+            if (isValidFrame(buffer, length)) {
+                wrap(buffer);
+                dispatch(buffer, length, source, index);
+            }
+        } catch (final RuntimeException problem) {
+            errorHandler.onError(problem);
+        }
+    }
+
+    private boolean admitsUdp(
+            final UnsafeBuffer buffer, final InetSocketAddress source, final int index) {
+        return (links == null || ports.get(index).admitsUdp(buffer.byteBuffer(), source))
+                && sources.test(source.getAddress());
+    }
+
+    @Override
+    protected void send(final ByteBuffer frame, final int length, final ImageConnection[] senders) {
+        if (links == null) {
+            super.send(frame, length, senders);
+            return;
+        }
+        for (int i = 0; i < senders.length; i++) {
+            if (senders[i] != null
+                    && hasDestination(i)
+                    && (!hasDestinationControl()
+                            || clock.nanoTime() - senders[i].timeOfLastActivityNs
+                                    < SENDER_TIMEOUT_NS)) {
+                send(frame.position(0), length, i, senders[i].controlAddress);
+            }
+        }
+    }
+
+    @Override
+    protected void send(
+            final ByteBuffer frame,
+            final int length,
+            final int index,
+            final InetSocketAddress sender) {
+        if (links == null || ports.containsKey(index) && !ports.get(index).respond(frame, sender)) {
+            super.send(frame, length, index, sender);
+        }
     }
 
     @Override
@@ -94,13 +192,18 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         if (waiter != null) {
             waiter.add(transport.receiveDatagramChannel());
         }
-        return super.addDestination(transport);
+        final int index = super.addDestination(transport);
+        openPort(transport, index);
+        return index;
     }
 
     @Override
     public void removeDestination(final int transportIndex) {
         if (waiter != null) {
             waiter.remove(destination(transportIndex).receiveDatagramChannel());
+        }
+        if (links != null) {
+            ports.remove(transportIndex).close();
         }
         super.removeDestination(transportIndex);
     }
@@ -110,6 +213,8 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         if (pinholes != null) {
             pinholes.forget(receiveDatagramChannel);
         }
+        ports.values().forEach(LinkedPort::close);
+        ports.clear();
         super.close();
         if (waiter != null) {
             waiter.release();
@@ -151,7 +256,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length,
             final InetSocketAddress srcAddress,
             final int transportIndex) {
-        if (!sources.test(srcAddress.getAddress())) {
+        if (!admitsUdp(buffer, srcAddress, transportIndex)) {
             return drain(buffer, transportIndex);
         }
         tellOfData(header, length);
@@ -166,7 +271,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length,
             final InetSocketAddress srcAddress,
             final int transportIndex) {
-        if (sources.test(srcAddress.getAddress())) {
+        if (admitsUdp(buffer, srcAddress, transportIndex)) {
             tellOfStream(header);
             super.onSetupMessage(header, buffer, length, srcAddress, transportIndex);
         }
@@ -180,7 +285,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length,
             final InetSocketAddress srcAddress,
             final int transportIndex) {
-        if (sources.test(srcAddress.getAddress())) {
+        if (admitsUdp(buffer, srcAddress, transportIndex)) {
             onRoundTrip(header, buffer, length, srcAddress, transportIndex);
         }
         drain(buffer, transportIndex);
@@ -275,7 +380,7 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             }
             final int length = bytes.position();
             bytesReceived.getAndAddRelease(length); // the driver counts the first one
-            if (isValidFrame(buffer, length) && sources.test(source.getAddress())) {
+            if (isValidFrame(buffer, length) && admitsUdp(buffer, source, transportIndex)) {
                 receiveHook(buffer, length, source);
                 received += dispatch(buffer, length, source, transportIndex);
             }
@@ -305,13 +410,13 @@ class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         }
     }
 
-    /** Creates the flyweights once, since the driver's poller reuses a single buffer. */
+    /** Points the flyweights at the buffer of the driver's poller or of its links. */
     private void wrap(final UnsafeBuffer buffer) {
         if (wrapped != buffer) {
             wrapped = buffer;
-            data = new DataHeaderFlyweight(buffer);
-            setup = new SetupFlyweight(buffer);
-            roundTrip = new RttMeasurementFlyweight(buffer);
+            data.wrap(buffer);
+            setup.wrap(buffer);
+            roundTrip.wrap(buffer);
         }
     }
 }

@@ -6,19 +6,26 @@ import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RSP_SETUP;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RTTM;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SM;
 
+import io.aeron.ChannelUri;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.ErrorFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.ResponseSetupFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.berth.link.DatagramLinks;
+import io.berth.link.LinkedSender;
+import io.berth.link.LinkedSender.Outcome;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -35,16 +42,28 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     private final Pinholes pinholes;
     private final SendBurst burst;
     private final ResponseHandshake handshake;
+
+    /** Null if the driver has no links. */
+    private final LinkedSender linked;
+
+    /** The addresses of a multi-destination channel, whose sends Aeron would keep to itself. */
+    private final Destinations destinations = new Destinations();
+
+    /**
+     * Whether the socket has no address. Aeron needs one to register, even if only links are used.
+     */
+    private boolean isUnbound;
+
     private DriverConductorProxy conductor;
     private WatchedSocket socket;
     private DatagramBatch.Socket batching;
     private DatagramReceiver receiver;
     private UnsafeBuffer wrapped;
-    private NakFlyweight nak;
-    private StatusMessageFlyweight status;
-    private ErrorFlyweight error;
-    private RttMeasurementFlyweight roundTrip;
-    private ResponseSetupFlyweight responseSetup;
+    private final NakFlyweight nak = new NakFlyweight();
+    private final StatusMessageFlyweight status = new StatusMessageFlyweight();
+    private final ErrorFlyweight error = new ErrorFlyweight();
+    private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
+    private final ResponseSetupFlyweight responseSetup = new ResponseSetupFlyweight();
 
     /** The waiter watches this endpoint's socket, and is null if the driver polls. */
     public DrainingSendEndpoint(
@@ -72,6 +91,16 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
                 waiter != null && channel.isResponseControlMode()
                         ? new ResponseHandshake(context)
                         : null;
+        linked =
+                waiter == null || waiter.links() == null
+                        ? null
+                        : waiter.links().openSender(destinations.addresses, this::onLinked);
+        if (linked != null) {
+            conductor = (DriverConductorProxy) AeronMember.CONDUCTOR_PROXY.read(context);
+        }
+        if (connectAddress != null) {
+            destinations.addresses.add(connectAddress);
+        }
     }
 
     @Override
@@ -79,7 +108,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         super.registerForSend(publication);
         if (pinholes != null
                 && connectAddress != null
-                && publication.streamId() == Pinholes.INGRESS_STREAM_ID) {
+                && publication.streamId() == DatagramLinks.INGRESS_STREAM_ID) {
             pinholes.onIngress(connectAddress);
         }
         if (burst != null) {
@@ -103,14 +132,75 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
 
     @Override
     public void openDatagramChannel(final AtomicCounter statusIndicator) {
-        openSocket(statusIndicator);
-        if (waiter != null) {
+        if (linked == null || connectAddress == null) {
+            openSocket(statusIndicator);
+        } else {
+            openBesideLink();
+        }
+        if (waiter != null && !isUnbound) {
             socket = waiter.add(receiveDatagramChannel);
             batching =
                     udpChannel.isMultiDestination()
                             ? null
                             : DatagramBatch.Socket.of(sendDatagramChannel);
         }
+    }
+
+    private void openBesideLink() {
+        try {
+            if (linked.mayUseUdp(connectAddress)) {
+                openSocket(null);
+                return;
+            }
+        } catch (final AeronException unreachable) {
+            // A peer behind NAT names an address to which no route leads, and only its link reaches
+            // it.
+        }
+        try {
+            sendDatagramChannel = DatagramChannel.open(udpChannel.protocolFamily());
+            receiveDatagramChannel = sendDatagramChannel;
+            sendDatagramChannel.configureBlocking(false);
+            isUnbound = true;
+        } catch (final IOException failure) {
+            throw new AeronException(
+                    "cannot open a socket for " + udpChannel.originalUriString(), failure);
+        }
+    }
+
+    @Override
+    public void updateEndpoint(
+            final InetSocketAddress address, final AtomicCounter statusIndicator) {
+        destinations.addresses.set(0, address);
+        if (isUnbound) {
+            connectAddress = address;
+        } else {
+            super.updateEndpoint(address, statusIndicator);
+        }
+    }
+
+    @Override
+    public void addDestination(
+            final ChannelUri uri, final InetSocketAddress address, final long id) {
+        super.addDestination(uri, address, id);
+        destinations.add(uri, address, id);
+    }
+
+    @Override
+    public void removeDestination(final ChannelUri uri, final InetSocketAddress address) {
+        super.removeDestination(uri, address);
+        destinations.remove(address);
+    }
+
+    @Override
+    public void removeDestination(final long id) {
+        super.removeDestination(id);
+        destinations.remove(id);
+    }
+
+    @Override
+    public void resolutionChange(final String endpoint, final InetSocketAddress address) {
+        super.resolutionChange(endpoint, address);
+        destinations.move(endpoint, address);
     }
 
     void openSocket(final AtomicCounter statusIndicator) {
@@ -121,6 +211,9 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
     public void close() {
         if (cork != null) {
             cork.close();
+        }
+        if (linked != null) {
+            linked.close();
         }
         super.close();
         if (waiter != null) {
@@ -158,12 +251,49 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             burst.onDatagram(frame);
         }
         final int length = frame.remaining();
-        return addToBatch(frame, address) ? length : super.send(frame, address);
+        return linked != null && linked.send(frame, address) != Outcome.UDP
+                        || addToBatch(frame, address)
+                ? length
+                : super.send(frame, address);
     }
 
     private int transmit(final ByteBuffer datagram) {
         final int length = datagram.remaining();
+        if (linked != null && connectAddress == null) {
+            sendToAll(datagram);
+            return length;
+        }
+        final Outcome outcome =
+                linked == null ? Outcome.UDP : linked.send(datagram, connectAddress);
+        if (outcome != Outcome.UDP || isUnbound) {
+            return outcome == Outcome.FULL ? 0 : length;
+        }
         return addToBatch(datagram, connectAddress) ? length : super.send(datagram);
+    }
+
+    /**
+     * A member whose link is full asks for the datagram again. A short send would stall the others.
+     */
+    private void sendToAll(final ByteBuffer datagram) {
+        final int position = datagram.position();
+        for (int i = 0; i < destinations.addresses.size(); i++) {
+            final InetSocketAddress address = destinations.addresses.get(i);
+            if (linked.send(datagram.position(position), address) == Outcome.UDP) {
+                super.send(datagram, address);
+            }
+        }
+    }
+
+    private void onLinked(
+            final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        try {
+            if (isValidFrame(buffer, length)) {
+                wrap(buffer);
+                dispatch(buffer, length, source);
+            }
+        } catch (final RuntimeException problem) {
+            errorHandler.onError(problem);
+        }
     }
 
     private boolean addToBatch(final ByteBuffer datagram, final InetSocketAddress address) {
@@ -176,7 +306,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
-        if (socket != null && !waiter.mayBeReadable(socket)) {
+        if (isUnbound || socket != null && !waiter.mayBeReadable(socket)) {
             return null;
         }
         if (receiver == null) {
@@ -187,7 +317,13 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         if (socket != null) {
             socket.isReadable = source != null;
         }
-        return source;
+        // A connected socket receives from its peer, under the address by which it is routed.
+        return source == null
+                        || linked == null
+                        || linked.admitsUdp(
+                                buffer, connectAddress == null ? source : connectAddress)
+                ? source
+                : null;
     }
 
     @Override
@@ -280,15 +416,15 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
         }
     }
 
-    /** Creates the flyweights once, since the driver's poller reuses a single buffer. */
+    /** Points the flyweights at the buffer of the driver's poller or of its links. */
     private void wrap(final UnsafeBuffer buffer) {
         if (wrapped != buffer) {
             wrapped = buffer;
-            nak = new NakFlyweight(buffer);
-            status = new StatusMessageFlyweight(buffer);
-            error = new ErrorFlyweight(buffer);
-            roundTrip = new RttMeasurementFlyweight(buffer);
-            responseSetup = new ResponseSetupFlyweight(buffer);
+            nak.wrap(buffer);
+            status.wrap(buffer);
+            error.wrap(buffer);
+            roundTrip.wrap(buffer);
+            responseSetup.wrap(buffer);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.FeedbackDelayGenerator;
 import io.aeron.driver.MediaDriver;
+import io.berth.link.DatagramLinks;
 import java.io.IOException;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
@@ -103,7 +104,17 @@ public final class DriverSetup {
         if (driver.receiverWildcardPortRange() == null) {
             driver.receiverPortManager(DriverPorts.OF_PROCESS);
         }
-        final Pinholes pinholes = new Pinholes();
+        final DatagramLinks links = waiter == null ? null : waiter.links();
+        if (links != null
+                && (System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME)
+                                != null
+                        || System.getProperty(
+                                        Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME)
+                                != null)) {
+            throw new DriverStartException(
+                    "links cannot use the channel endpoints that a system property names: remove it, or turn links off");
+        }
+        final Pinholes pinholes = new Pinholes(() -> links == null || !links.udp().isRequired());
         if (System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
             driver.receiveChannelEndpointSupplier(
                     (channel, dispatcher, status, context) ->

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets a cluster's responses through a stateful firewall on which no port is open. The socket of
@@ -17,13 +18,15 @@ final class Pinholes {
     /** Linux forgets a datagram without a response after 30 s. */
     static final long RENEW_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Aeron Cluster's stream from clients to nodes. */
-    static final int INGRESS_STREAM_ID = 101;
-
     private static final int MAX_NODES = 16;
 
     private final Set<InetSocketAddress> nodes = new LinkedHashSet<>();
     private final Set<DatagramChannel> sockets = new HashSet<>();
+    private final BooleanSupplier isNeeded;
+
+    Pinholes(final BooleanSupplier isNeeded) {
+        this.isNeeded = isNeeded;
+    }
 
     /** Is called before the first request to a node, when the session's socket is already open. */
     synchronized void onIngress(final InetSocketAddress ingress) {
@@ -51,9 +54,11 @@ final class Pinholes {
         sockets.remove(socket);
     }
 
-    private static void send(final DatagramChannel socket, final InetSocketAddress port) {
+    private void send(final DatagramChannel socket, final InetSocketAddress port) {
         try {
-            socket.send(PathProbe.response(PathProbe.SMALL), port);
+            if (isNeeded.getAsBoolean()) {
+                socket.send(PathProbe.response(PathProbe.SMALL), port);
+            }
         } catch (final IOException | IllegalArgumentException unreachable) {
             // The session reports a node that it cannot reach.
         }

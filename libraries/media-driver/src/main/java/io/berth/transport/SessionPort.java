@@ -3,6 +3,7 @@ package io.berth.transport;
 import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.exceptions.AeronException;
+import io.berth.tls.LinkSettings;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -19,7 +20,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class SessionPort {
     /** The distance from the node's ingress port. */
-    public static final int OFFSET = 5;
+    public static final int OFFSET = LinkSettings.PORT_OFFSET;
 
     private SessionPort() {}
 

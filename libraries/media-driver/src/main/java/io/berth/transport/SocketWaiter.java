@@ -1,6 +1,9 @@
 package io.berth.transport;
 
 import io.aeron.driver.media.UdpChannel;
+import io.berth.link.DatagramLinks;
+import io.berth.link.LinkLoop;
+import io.berth.link.LinkSelector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -9,6 +12,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Blocks a single-threaded media driver until one of its sockets is readable. The driver's
@@ -38,14 +45,16 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     private final Selector selector;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Consumer<SelectionKey> onReady = this::onReady;
-    private final Consumer<SelectionKey> markReadable = key -> socketOf(key).isReadable = true;
+    private final Consumer<SelectionKey> markReadable = this::markReadable;
     private final boolean tellsReadable;
     private final List<SelectionKey> muted = new ArrayList<>();
     private final List<Cork> corked = new ArrayList<>();
     private final ArrayDeque<SendBurst> bursts = new ArrayDeque<>();
+    private final List<LinkLoop> loops = new ArrayList<>();
     private Function<UdpChannel, CorkRule> corkRules = channel -> null;
     private ArrivalListener listener;
     private DatagramBatch batch;
+    private DatagramLinks links;
     private volatile boolean waiting;
     private volatile boolean blind;
     private boolean often;
@@ -85,6 +94,27 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     /** Sets the rule for each send channel (null for no corking), before the driver is created. */
     public void corkRules(final Function<UdpChannel, CorkRule> rules) {
         corkRules = rules;
+    }
+
+    /**
+     * Returns a loop for links that this waiter's thread serves. Call it before that thread waits.
+     */
+    public LinkLoop newLinkLoop(final ErrorHandler errors) {
+        final LinkLoop loop = new LinkLoop(new LoopSelector(), SystemNanoClock.INSTANCE, errors);
+        loops.add(loop);
+        return loop;
+    }
+
+    /**
+     * Makes the driver's endpoints use these links. Must be called before the driver is created.
+     */
+    public void links(final DatagramLinks ofDriver) {
+        links = ofDriver;
+    }
+
+    /** Returns the links of the driver, or null if it uses only UDP. */
+    public DatagramLinks links() {
+        return links;
     }
 
     CorkRule corkRule(final UdpChannel channel) {
@@ -129,6 +159,9 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
                 corked.remove(i);
             }
         }
+        for (int i = 0; i < loops.size(); i++) {
+            loops.get(i).flush();
+        }
         // A wait under 1 ms would park, and datagrams could not interrupt it.
         return Math.min(mostNs, Math.max(waitNs, OFTEN_NS));
     }
@@ -165,6 +198,16 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
         return socket.isReadable;
     }
 
+    private void markReadable(final SelectionKey key) {
+        final WatchedSocket socket = socketOf(key);
+        if (socket.onReady == null) {
+            socket.isReadable = true;
+            isWithoutNews = false;
+        } else {
+            socket.onReady.run();
+        }
+    }
+
     private void selectNow(final Consumer<SelectionKey> action) {
         selections++;
         try {
@@ -191,7 +234,7 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
 
     /** Replaces {@link #await} for a thread that watches the {@link #descriptor} itself. */
     void beginTurn(final boolean isReadable) {
-        isWithoutNews = !isReadable && muted.isEmpty();
+        isWithoutNews = muted.isEmpty();
         if (isReadable || !muted.isEmpty()) {
             unmuteIfDue();
             fruitless = false;
@@ -204,7 +247,11 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
 
     /** Whether the driver has nothing to read or to send in this turn. */
     boolean isCalm() {
-        return isWithoutNews && !often && !blind && corked.isEmpty();
+        return isWithoutNews
+                && !often
+                && !blind
+                && corked.isEmpty()
+                && (links == null || !links.loop().hasWork());
     }
 
     /**
@@ -213,17 +260,22 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
      * @return the time until the driver needs a turn, at most the given one.
      */
     long endTurn(final long mostNs) {
-        isWithoutNews = false;
+        long untilNs = untilDueNs(mostNs);
         if (hasNewSocket) {
             hasNewSocket = false;
             selectNow(markReadable); // the JDK adds a socket to epoll only in a select
+            untilNs = untilDueNs(mostNs);
         }
-        return untilDueNs(mostNs);
+        isWithoutNews = false;
+        return untilNs;
     }
 
     /** Sends what is due. Returns the time until the driver needs a turn, at most the given one. */
     private long untilDueNs(final long mostNs) {
-        final long longestNs = pollCorks(mostNs);
+        long longestNs = pollCorks(mostNs);
+        for (int i = 0; i < loops.size(); i++) {
+            longestNs = loops.get(i).hasWork() ? 0 : longestNs;
+        }
         often = often && System.nanoTime() - oftenUntilNs < 0;
         return Math.min(longestNs, blind ? BLIND_NS : often ? OFTEN_NS : longestNs);
     }
@@ -312,7 +364,10 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     }
 
     private void onReady(final SelectionKey key) {
-        socketOf(key).isReadable = true;
+        markReadable(key);
+        if (socketOf(key).onReady != null) {
+            return;
+        }
         fruitless = true;
         if (fruitlessWaits >= MAX_FRUITLESS) {
             try {
@@ -344,10 +399,41 @@ public final class SocketWaiter implements Waiter, AutoCloseable {
     /** Must be called after the media driver is closed. */
     @Override
     public void close() {
-        try {
-            selector.close();
-        } catch (final IOException ignored) {
-            // The selector is no longer needed.
+        CloseHelper.quietClose(links);
+        CloseHelper.quietCloseAll(loops);
+        CloseHelper.quietClose(selector);
+    }
+
+    private final class LoopSelector implements LinkSelector {
+        private long askedAfter = -1;
+
+        @Override
+        public SelectionKey register(final SocketChannel channel, final Runnable task)
+                throws ClosedChannelException {
+            final WatchedSocket socket = new WatchedSocket();
+            socket.onReady = task;
+            hasNewSocket = true;
+            return channel.register(selector, SelectionKey.OP_READ, socket);
+        }
+
+        @Override
+        public void refresh() {
+            if (askedAfter == selections) {
+                selectNow(markReadable);
+            }
+            askedAfter = selections;
+        }
+
+        @Override
+        public void onKeyChanged() {
+            hasNewSocket = true;
+        }
+
+        /** An event loop that has borrowed the cycle sees only the selector's descriptor. */
+        @Override
+        public void wake() {
+            woken.set(true);
+            selector.wakeup();
         }
     }
 }

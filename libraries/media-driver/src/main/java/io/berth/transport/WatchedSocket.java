@@ -10,4 +10,7 @@ final class WatchedSocket {
 
     /** The waiter's select count when the driver last asked about this socket. */
     long askedAfter;
+
+    /** For a link, which its own loop reads: runs when a select finds it ready. Otherwise null. */
+    Runnable onReady;
 }

@@ -3,9 +3,15 @@ package io.berth.transport;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class DriverRestTest {
     private static final long MS = 1_000_000;
@@ -33,9 +39,22 @@ class DriverRestTest {
     }
 
     @Test
-    void shouldNotRestWhenADatagramHasArrived() {
-        sockets.beginTurn(true);
-        assertFalse(rest.mayContinue(0));
+    @Timeout(20)
+    void shouldNotRestWhenADatagramHasArrived() throws IOException {
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            channel.configureBlocking(false);
+            sockets.add(channel);
+            sockets.beginTurn(true);
+            assertTrue(rest.mayContinue(0), "no datagram has arrived yet");
+
+            channel.send(ByteBuffer.allocate(1), channel.getLocalAddress());
+
+            do {
+                assertFalse(Thread.interrupted(), "the datagram did not end the rest");
+                sockets.beginTurn(true);
+            } while (rest.mayContinue(0));
+        }
     }
 
     @Test

@@ -65,7 +65,7 @@ import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
 import io.berth.tls.ServerRole;
 import io.berth.transport.EpollLoop;
-import io.berth.transport.StalledPaths;
+import io.berth.transport.NetworkMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -455,7 +455,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
 
     @Override
     public void collect(final Samples samples) {
-        samples.add(StalledPaths.METRIC, StalledPaths.HELP, StalledPaths.count());
+        NetworkMetrics.addTo(samples::add);
         server.collect(samples);
         invoker.collect(samples);
         tokens.collect(samples);

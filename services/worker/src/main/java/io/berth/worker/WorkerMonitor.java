@@ -3,7 +3,7 @@ package io.berth.worker;
 import io.berth.metrics.CounterMetrics;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
-import io.berth.transport.StalledPaths;
+import io.berth.transport.NetworkMetrics;
 import io.berth.worker.load.HostLoad;
 import io.berth.worker.load.LoadMeter;
 import io.berth.worker.load.SpareCounts;
@@ -87,7 +87,7 @@ final class WorkerMonitor implements Monitored {
 
     @Override
     public void collect(final Samples samples) {
-        samples.add(StalledPaths.METRIC, StalledPaths.HELP, StalledPaths.count());
+        NetworkMetrics.addTo(samples::add);
         samples.add(
                 "berth_worker_ready",
                 "1 if the worker is registered and its host has no fault",

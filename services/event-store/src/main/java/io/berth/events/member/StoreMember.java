@@ -19,7 +19,7 @@ import io.berth.node.repair.CheckpointFetch;
 import io.berth.node.repair.ExternalState;
 import io.berth.node.repair.NodeRepair;
 import io.berth.node.storage.DiskSpace;
-import io.berth.transport.StalledPaths;
+import io.berth.transport.NetworkMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +168,7 @@ final class StoreMember implements GroupMember {
 
     @Override
     public void collect(final Samples samples) {
-        samples.add(StalledPaths.METRIC, StalledPaths.HELP, StalledPaths.count());
+        NetworkMetrics.addTo(samples::add);
         final GroupContext context = running;
         final Path nodeDir = configuration().nodeDir();
         samples.add(
