@@ -370,6 +370,7 @@
     <field name="availableCpu" id="23" type="uint32" sinceVersion="3" description="millicores that other programs leave on the worker; 0: the worker reports no load"/>
     <field name="cpuDemand" id="24" type="uint32" sinceVersion="3" description="millicores that other calls and starts need on the worker"/>
     <data name="endpoint" id="20" type="varString" description="IP literal and port of the payload stream of the worker"/>
+    <data name="workerName" id="25" type="varString" sinceVersion="5" description="the name that the certificate of the worker must have on a link"/>
   </sbe:message>
   <sbe:message name="Waiting" id="24" description="The invocation is queued">
     <field name="term" id="1" type="int64" description="leadership term from the logged new-term event"/>

@@ -14,6 +14,7 @@ public final class Endpoints {
 
     private final byte[] bytes = new byte[MAX_BYTES];
     private final Long2ObjectHashMap<String> byWorker = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<String> names = new Long2ObjectHashMap<>();
 
     /** Returns the endpoint in the message, or null if it is invalid. */
     public String of(final PlacedDecoder message) {
@@ -31,6 +32,24 @@ public final class Endpoints {
         }
         byWorker.put(message.workerId(), text);
         return text;
+    }
+
+    /**
+     * Returns the worker's name, or an empty string if an older node has sent the message. Call it
+     * after {@link #of}.
+     */
+    public String nameOf(final PlacedDecoder message) {
+        final int length = message.getWorkerName(bytes, 0, MAX_BYTES);
+        final String known = names.get(message.workerId());
+        if (known != null && isSame(known, length)) {
+            return known;
+        }
+        if (names.size() >= MOST) {
+            names.clear();
+        }
+        final String name = new String(bytes, 0, length, StandardCharsets.UTF_8);
+        names.put(message.workerId(), name);
+        return name;
     }
 
     private boolean isSame(final String text, final int length) {

@@ -429,7 +429,7 @@ public final class ClientProtocol {
             malformed++; // count its egress number all the same, so that no gap appears
             accept(nowNs, message.term(), message.egressNumber());
         } else if (acceptAnswer(nowNs, message.term(), message.egressNumber())) {
-            responses.onPlaced(nowNs, message, endpoint);
+            responses.onPlaced(nowNs, message, endpoint, endpoints.nameOf(message));
             queue.startQueued(nowNs);
         }
     }

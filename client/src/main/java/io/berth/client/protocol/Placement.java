@@ -35,6 +35,11 @@ public final class Placement {
     /** IP literal and port of the worker's payload stream. */
     public String endpoint = "";
 
+    /**
+     * The name that the worker must prove on a link, or empty if an older node has placed the call.
+     */
+    public String workerName = "";
+
     public final byte[] mac = new byte[MAC_LENGTH];
 
     /** The newest version of the payload schema that the worker is known to read. */
@@ -43,8 +48,8 @@ public final class Placement {
     /** Whether the run is sent before the result of the previous one, and waits at the worker. */
     public boolean isPipelined;
 
-    /** Copies the message's fields. {@code workerEndpoint} is its endpoint, already decoded. */
-    public void set(final PlacedDecoder message, final String workerEndpoint) {
+    /** Copies the message's fields. The caller has decoded its texts. */
+    public void set(final PlacedDecoder message, final String workerEndpoint, final String name) {
         clientId = message.clientId();
         requestSlot = message.requestSlot();
         sequence = message.sequence();
@@ -62,6 +67,7 @@ public final class Placement {
         keyId = message.keyId();
         kind = message.kind();
         endpoint = workerEndpoint;
+        workerName = name;
         final int loadVersion = PlacedDecoder.availableCpuSinceVersion();
         workerVersion =
                 message.actingVersion() >= loadVersion && message.availableCpu() > 0
@@ -93,6 +99,7 @@ public final class Placement {
         keyId = other.keyId;
         kind = other.kind;
         endpoint = other.endpoint;
+        workerName = other.workerName;
         workerVersion = other.workerVersion;
         isPipelined = other.isPipelined;
         System.arraycopy(other.mac, 0, mac, 0, MAC_LENGTH);

@@ -56,7 +56,11 @@ final class ResponseHandler {
     // ---- from the cluster
 
     /** Handles a placement. {@code endpoint} is the message's endpoint, already decoded. */
-    void onPlaced(final long nowNs, final PlacedDecoder offered, final String endpoint) {
+    void onPlaced(
+            final long nowNs,
+            final PlacedDecoder offered,
+            final String endpoint,
+            final String name) {
         final RequestSlot slot =
                 find(nowNs, offered.clientId(), offered.requestSlot(), offered.sequence());
         if (slot == null) {
@@ -92,7 +96,7 @@ final class ResponseHandler {
         slot.payloadLeft = false;
         slot.runsSent = 0;
         sender.onPlaced(slot);
-        slot.placement.set(offered, endpoint);
+        slot.placement.set(offered, endpoint, name);
         slot.enter(Phase.PLACED);
         slot.booked = slot.line != null && slot.placement.isBooking();
         if (slot.booked) {

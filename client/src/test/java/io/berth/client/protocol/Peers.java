@@ -136,7 +136,8 @@ public final class Peers {
                 .cpuShare(cpuShare)
                 .availableCpu(availableCpu)
                 .cpuDemand(cpuDemand)
-                .endpoint(placement.endpoint);
+                .endpoint(placement.endpoint)
+                .workerName(placement.workerName);
         client.onBalancerMessage(nowNs, buffer, 0);
     }
 

@@ -175,6 +175,7 @@ public final class ClientMessages {
                     .availableCpu(availableCpu)
                     .cpuDemand(Math.min(cpuDemand, MAX_UINT32))
                     .endpoint(workerEndpoint)
+                    .workerName(workerName)
                     .encodedLength();
         }
     }

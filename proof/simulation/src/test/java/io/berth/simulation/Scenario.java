@@ -251,7 +251,7 @@ public final class Scenario {
                         .wrapAndApplyHeader(
                                 new UnsafeBuffer(message), 0, new MessageHeaderDecoder());
         final Placement placement = new Placement();
-        placement.set(decoder, placed.argument("workerEndpoint"));
+        placement.set(decoder, placed.argument("workerEndpoint"), placed.argument("workerName"));
         return placement;
     }
 

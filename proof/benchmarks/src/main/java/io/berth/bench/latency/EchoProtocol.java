@@ -24,7 +24,9 @@ final class EchoProtocol {
             MessageHeaderEncoder.ENCODED_LENGTH
                     + PlacedEncoder.BLOCK_LENGTH
                     + PlacedEncoder.endpointHeaderLength()
-                    + ENDPOINT.length();
+                    + ENDPOINT.length()
+                    + PlacedEncoder.workerNameHeaderLength()
+                    + "w1".length();
     static final int ACK = MessageHeaderEncoder.ENCODED_LENGTH + WorkerAckEncoder.BLOCK_LENGTH;
 
     private EchoProtocol() {}
