@@ -57,6 +57,7 @@ final class AdminLink implements AdminChannel {
                     new ClusterLink(
                             new ClusterLinkContext()
                                     .aeron(driver.aeron())
+                                    .links(driver.links())
                                     .ingressEndpoints(cluster.ingress())
                                     .credentialsSupplier(Login.ofOperator(cluster::identity)),
                             new Handler());

@@ -11,6 +11,7 @@ import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.MessagePipe;
 import io.berth.client.transport.PayloadConnections;
+import io.berth.client.transport.PeerLinks;
 import io.berth.client.transport.RunPublisher;
 import io.berth.client.transport.StreamPair;
 import io.berth.schemas.payload.RunDecoder;
@@ -30,6 +31,9 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     private PayloadConnections connections;
     private PayloadConnections bulk;
     private RunPublisher runs;
+
+    /** Null if the client has none. */
+    private PeerLinks links;
 
     /** The link to the worker in this process, or null. */
     private LocalWorker.Link local;
@@ -59,14 +63,16 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     /** Sets the links, which are created after the protocol. */
     void open(
             final Aeron aeron,
+            final PeerLinks peerLinks,
             final BalancerSession session,
             final ClientProtocol protocol,
             final DutyCycle cycle) {
         balancer = session;
+        links = peerLinks;
         connections = connections(aeron, StreamPair.SMALL, protocol);
         bulk = connections(aeron, StreamPair.BULK, protocol);
         local = ctx.localWorker() == null ? null : ctx.localWorker().connect(cycle::wake);
-        rest = local == null ? rest : cycle.newRest();
+        rest = local == null && links == null ? rest : cycle.newRest();
         fromLocal =
                 (buffer, offset, length, lent) ->
                         protocol.onWorkerMessage(turn.nanoTime(), buffer, offset, length, lent);
@@ -77,8 +83,9 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
             final Aeron aeron, final StreamPair pair, final ClientProtocol protocol) {
         return new PayloadConnections(
                 aeron,
+                links,
                 pair,
-                (buffer, offset, length, header) ->
+                (buffer, offset, length) ->
                         protocol.onWorkerMessage(turn.nanoTime(), buffer, offset, length),
                 ctx.errorHandler(),
                 ctx.maxWorkerConnections(),
@@ -87,12 +94,13 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
 
     private boolean offer(
             final long nowNs,
-            final String endpoint,
+            final Placement to,
             final long incarnation,
             final DirectBuffer message,
             final int length) {
-        onOffer();
-        return connections.offer(nowNs, endpoint, incarnation, message, length);
+        final boolean isTaken = connections.offer(nowNs, to, incarnation, message, length);
+        onOffer(connections);
+        return isTaken;
     }
 
     /** Passes the messages of workers over Aeron to the protocol, and returns the work count. */
@@ -100,13 +108,36 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
         return connections.poll(turn.nanoTime()) + bulk.poll(turn.nanoTime());
     }
 
-    /** Passes on the messages of the worker in this process. Returns 1 if some are left. */
+    /**
+     * Passes on the messages that need no media driver. Returns the work count, in which the worker
+     * in this process counts only if some of its messages are left.
+     */
     int pollLocal() {
+        final int work = links == null ? 0 : links.payloads().poll();
         if (local == null) {
-            return 0;
+            return work;
         }
         local.toClient.poll(fromLocal);
-        return local.toClient.hasMore() ? 1 : 0;
+        return work + (local.toClient.hasMore() ? 1 : 0);
+    }
+
+    void flushLinks() {
+        if (links != null) {
+            links.payloads().flush();
+        }
+    }
+
+    private void onOffer(final PayloadConnections pool) {
+        if (pool.hasStreams()) {
+            onOffer();
+        }
+    }
+
+    /** Ends the driver's rest if it may have to open streams. */
+    private void onUse(final PayloadConnections pool) {
+        if (pool.hasStreams()) {
+            rest.end();
+        }
     }
 
     private void onOffer() {
@@ -151,8 +182,9 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
         if (runs.isLocal(placement)) {
             return RunDecoder.SCHEMA_VERSION;
         }
-        rest.end(); // This may open a connection.
-        return connections.versionOf(turn.nanoTime(), placement);
+        final int version = connections.versionOf(turn.nanoTime(), placement);
+        onUse(connections);
+        return version;
     }
 
     @Override
@@ -180,8 +212,9 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
 
     @Override
     public boolean hasBulkRoom(final Placement placement) {
-        rest.end();
-        return runs.isLocal(placement) || bulk.hasRoom(turn.nanoTime(), placement);
+        final boolean hasRoom = runs.isLocal(placement) || bulk.hasRoom(turn.nanoTime(), placement);
+        onUse(bulk);
+        return hasRoom;
     }
 
     @Override
@@ -189,8 +222,9 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
         if (runs.isLocal(to)) {
             return local.toWorker.offer(message, length, null);
         }
-        onOffer();
-        return bulk.offer(turn.nanoTime(), to.endpoint, to.incarnation, message, length);
+        final boolean isTaken = bulk.offer(turn.nanoTime(), to, to.incarnation, message, length);
+        onOffer(bulk);
+        return isTaken;
     }
 
     @Override
@@ -240,7 +274,7 @@ final class ClientTransport implements ClientOutput, AutoCloseable {
     public String problemWith(final Placement placement) {
         return !ctx.namesProblems() || runs.isLocal(placement)
                 ? ""
-                : connections.problemWith(turn.nanoTime(), placement.endpoint);
+                : connections.problemWith(turn.nanoTime(), placement);
     }
 
     @Override

@@ -94,13 +94,14 @@ public final class InvokeClient implements AutoCloseable {
                             .open(
                                     new ClusterLinkContext()
                                             .aeron(aeron)
+                                            .links(driver.links())
                                             .ingressEndpoints(ctx.ingressEndpoints())
                                             .egressAddress(ctx.egressAddress())
                                             .credentialsSupplier(ctx.credentialsSupplier())
                                             .pausesNs(ctx.pausesNs())
                                             .errorHandler(ctx.errorHandler()),
                                     new LinkHandler());
-            transport.open(aeron, link, protocol, cycle);
+            transport.open(aeron, driver.links(), link, protocol, cycle);
 
         } catch (final RuntimeException ex) {
             driver.close();
@@ -119,7 +120,8 @@ public final class InvokeClient implements AutoCloseable {
             return ClientDriver.sharing(ctx.aeron());
         }
         return ctx.runsDriver() && ctx.aeronDirectoryName() == null
-                ? ClientDriver.launchOnOneThread(ctx.ingressEndpoints(), ctx.errorHandler())
+                ? ClientDriver.launchOnOneThread(
+                        ctx.ingressEndpoints(), ctx.linkChoice(), ctx.errorHandler())
                 : ClientDriver.launch(
                         ctx.aeronDirectoryName(),
                         ctx.ingressEndpoints(),
@@ -168,6 +170,7 @@ public final class InvokeClient implements AutoCloseable {
         working = true;
         try {
             final int work = work();
+            transport.flushLinks();
             if (transport.hasOffered || !driver.isRunByPeer() && (work > 0 || isPressed())) {
                 transport.hasOffered = false;
                 return work + driver.wakeDriver();

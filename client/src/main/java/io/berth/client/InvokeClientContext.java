@@ -6,6 +6,7 @@ import io.berth.client.protocol.ClientSettings;
 import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.KeyFinder;
+import io.berth.client.transport.LinkChoice;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.Login;
 import io.berth.config.IngressEndpoints;
@@ -51,6 +52,7 @@ public final class InvokeClientContext implements Cloneable {
     private long silenceLimitNs = TimeUnit.SECONDS.toNanos(5);
     private long pausesNs;
     private BalancerSession.Factory links = ClusterLink::new;
+    private LinkChoice linkChoice;
     private LocalWorker localWorker;
 
     /** Validates the settings and fills in defaults. Throws IllegalArgumentException if invalid. */
@@ -305,9 +307,15 @@ public final class InvokeClientContext implements Cloneable {
     /**
      * Replaces the cluster for a warm-up. This method is internal, and may change in any release.
      */
-    public InvokeClientContext standIn(final BalancerSession.Factory factory) {
+    public InvokeClientContext standIn(
+            final LinkChoice choice, final BalancerSession.Factory factory) {
+        linkChoice = choice;
         links = factory;
         return this;
+    }
+
+    LinkChoice linkChoice() {
+        return linkChoice == null ? LinkChoice.of(ingressEndpoints) : linkChoice;
     }
 
     BalancerSession.Factory links() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.client.protocol.ClientSettings;
 import io.berth.client.transport.ClusterLinkHandler;
+import io.berth.client.transport.LinkChoice;
 import io.berth.client.warmup.StandInLink;
 import io.berth.schemas.protocol.ClientHelloDecoder;
 import io.berth.schemas.protocol.ClientWelcomeEncoder;
@@ -35,7 +36,9 @@ class ClosedSessionTest {
                                 .settings(
                                         ClientSettings.defaults()
                                                 .with(draft -> draft.standingBookings = true))
-                                .standIn((context, handler) -> leader = new Leader(handler))
+                                .standIn(
+                                        LinkChoice.OFF,
+                                        (context, handler) -> leader = new Leader(handler))
                                 .listener(outcome -> {}));
         await(() -> client.leaderContact().outageNs() > 0);
     }

@@ -139,8 +139,9 @@ class PayloadStreamTest {
         private final PayloadConnections connections =
                 new PayloadConnections(
                         clientDriver.aeron(),
+                        null,
                         StreamPair.SMALL,
-                        (buffer, offset, length, header) ->
+                        (buffer, offset, length) ->
                                 protocol.onWorkerMessage(this.now, buffer, offset, length),
                         error -> errors.add(error.toString()),
                         64,

@@ -8,9 +8,11 @@ import io.berth.config.IngressEndpoints;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
+import io.berth.transport.LinkedDriver;
 import io.berth.transport.PacedWaiter;
 import io.berth.transport.ParkingWaiter;
 import io.berth.transport.SocketWaiter;
+import io.berth.transport.Waiter;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.transport.WakingIdleStrategy;
 import java.util.concurrent.TimeUnit;
@@ -49,15 +51,16 @@ public final class ClientDriver implements AutoCloseable {
      */
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final ParkingWaiter peer;
+    private final Waiter peer;
     private final SocketWaiter sockets;
     private final DriverDirectory directory;
     private final Aeron aeron;
     private final boolean ownsAeron;
     private final AgentInvoker invoker;
+    private PeerLinks links;
 
     private ClientDriver(
-            final ParkingWaiter peer,
+            final Waiter peer,
             final SocketWaiter sockets,
             final DriverDirectory directory,
             final Aeron aeron,
@@ -92,10 +95,9 @@ public final class ClientDriver implements AutoCloseable {
             final String ingressEndpoints,
             final boolean ownConductor,
             final ErrorHandler errorHandler) {
-        final ParkingWaiter peer = new ParkingWaiter();
         if (runningDriver != null) {
             return new ClientDriver(
-                    peer,
+                    new ParkingWaiter(),
                     null,
                     null,
                     connect(
@@ -105,33 +107,43 @@ public final class ClientDriver implements AutoCloseable {
                             errorHandler),
                     true);
         }
+        final LinkChoice choice = LinkChoice.of(ingressEndpoints);
         final DriverDirectory directory = DriverDirectory.takeNew("berth-client-");
         final SocketWaiter sockets = SocketWaiter.open();
+        // The polling thread reads the links to workers itself.
+        final SocketWaiter ofLinks = choice.settings().isOn() ? SocketWaiter.open() : null;
+        final Waiter peer = ofLinks == null ? new ParkingWaiter() : ofLinks;
         try {
+            final PeerLinks links =
+                    PeerLinks.open(
+                            choice, ingressEndpoints, sockets, ofLinks, errorHandler, line -> {});
             final MediaDriver driver =
                     directory.launch(
                             DriverSetup.withCountersFor(
                                     driverContext(sockets, ingressEndpoints, errorHandler)
                                             .sharedIdleStrategy(
-                                                    new WaitingIdleStrategy(
-                                                            new PacedWaiter(sockets),
-                                                            () -> DRIVERS_LONGEST_NS,
-                                                            peer::wake)),
+                                                    LinkedDriver.idleStrategy(
+                                                            new WaitingIdleStrategy(
+                                                                    new PacedWaiter(sockets),
+                                                                    () -> DRIVERS_LONGEST_NS,
+                                                                    peer::wake),
+                                                            sockets)),
                                     STREAMS),
                             SESSION_LENGTH);
             return new ClientDriver(
-                    peer,
-                    sockets,
-                    directory,
-                    connect(
-                            DriverSetup.newClientContext(driver.aeronDirectoryName()),
-                            ownConductor,
-                            new WakingIdleStrategy(sockets),
-                            errorHandler),
-                    true);
+                            peer,
+                            sockets,
+                            directory,
+                            connect(
+                                    DriverSetup.newClientContext(driver.aeronDirectoryName()),
+                                    ownConductor,
+                                    new WakingIdleStrategy(sockets),
+                                    errorHandler),
+                            true)
+                    .with(links);
         } catch (final RuntimeException ex) {
             sockets.blind();
-            CloseHelper.quietCloseAll(directory, sockets);
+            CloseHelper.quietCloseAll(directory, sockets, ofLinks);
             throw ex;
         }
     }
@@ -141,10 +153,15 @@ public final class ClientDriver implements AutoCloseable {
      * threads. That thread must never pause for long, nor be interrupted, which closes the sockets.
      */
     public static ClientDriver launchOnOneThread(
-            final String ingressEndpoints, final ErrorHandler errorHandler) {
+            final String ingressEndpoints,
+            final LinkChoice choice,
+            final ErrorHandler errorHandler) {
         final DriverDirectory directory = DriverDirectory.takeNew("berth-client-");
         final SocketWaiter sockets = SocketWaiter.open();
         try {
+            final PeerLinks links =
+                    PeerLinks.open(
+                            choice, ingressEndpoints, sockets, sockets, errorHandler, line -> {});
             final MediaDriver driver =
                     directory.launch(
                             DriverSetup.withCountersFor(
@@ -153,20 +170,32 @@ public final class ClientDriver implements AutoCloseable {
                                     STREAMS),
                             SESSION_LENGTH);
             return new ClientDriver(
-                    null,
-                    sockets,
-                    directory,
-                    connect(
-                            DriverSetup.newClientContext(driver.aeronDirectoryName())
-                                    .driverAgentInvoker(driver.sharedAgentInvoker()),
-                            false,
-                            newIdleStrategy(),
-                            errorHandler),
-                    true);
+                            null,
+                            sockets,
+                            directory,
+                            connect(
+                                    DriverSetup.newClientContext(driver.aeronDirectoryName())
+                                            .driverAgentInvoker(
+                                                    LinkedDriver.invoker(driver, sockets)),
+                                    false,
+                                    newIdleStrategy(),
+                                    errorHandler),
+                            true)
+                    .with(links);
         } catch (final RuntimeException ex) {
             CloseHelper.quietCloseAll(directory, sockets);
             throw ex;
         }
+    }
+
+    private ClientDriver with(final PeerLinks peerLinks) {
+        links = peerLinks;
+        return this;
+    }
+
+    /** Returns the links, or null if this driver uses only UDP. */
+    public PeerLinks links() {
+        return links;
     }
 
     private static Aeron connect(
@@ -252,7 +281,11 @@ public final class ClientDriver implements AutoCloseable {
         } else if (sockets != null) {
             sockets.blind();
         }
-        CloseHelper.quietCloseAll(ownsAeron ? aeron : null, directory, sockets);
+        CloseHelper.quietCloseAll(
+                ownsAeron ? aeron : null,
+                directory,
+                sockets,
+                peer instanceof SocketWaiter ofLinks ? ofLinks : null);
     }
 
     /** Flushes pending messages before closing, because no other thread runs the driver. */

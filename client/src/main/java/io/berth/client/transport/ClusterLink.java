@@ -238,7 +238,12 @@ public final class ClusterLink implements BalancerSession {
     /** Returns the error of the last failed connection attempt, or an empty string. */
     @Override
     public String lastFailure() {
-        return lastFailure;
+        // A node that is down is no news while another one responds.
+        final String problem =
+                ctx.links() == null || cluster != null || isRequestSent
+                        ? ""
+                        : ctx.links().problem();
+        return problem.isEmpty() ? lastFailure : problem;
     }
 
     /** Whether the last connection attempt failed because the cluster is at its session limit. */

@@ -10,6 +10,7 @@ import org.agrona.ErrorHandler;
 /** Configuration of a {@link ClusterLink}. */
 public final class ClusterLinkContext {
     private Aeron aeron;
+    private PeerLinks links;
     private String ingressEndpoints;
     private String egressAddress;
     private CredentialsSupplier credentialsSupplier = new NullCredentialsSupplier();
@@ -39,6 +40,16 @@ public final class ClusterLinkContext {
 
     public Aeron aeron() {
         return aeron;
+    }
+
+    /** Sets the links of the Aeron client's driver, or null if it has none. */
+    public ClusterLinkContext links(final PeerLinks ofDriver) {
+        this.links = ofDriver;
+        return this;
+    }
+
+    public PeerLinks links() {
+        return links;
     }
 
     /** Sets the nodes' ingress endpoints: {@code 0=host:port,1=host:port,…}. */

@@ -2,8 +2,13 @@ package io.berth.client.transport;
 
 import io.aeron.Image;
 import io.aeron.ReservedValueSupplier;
+import io.berth.config.AddressList;
 import io.berth.schemas.payload.RunDecoder;
+import io.berth.tls.LinkSettings;
 import io.berth.wire.PayloadLimits;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 
 /**
  * The Aeron channels between clients and workers ("Payload stream" in
@@ -99,5 +104,19 @@ public final class PayloadChannels {
         final int colon = endpoint.lastIndexOf(':');
         return endpoint.substring(0, colon + 1)
                 + (Integer.parseInt(endpoint.substring(colon + 1)) + 1);
+    }
+
+    /** Returns the TCP address at which the worker with this endpoint accepts links. */
+    public static InetSocketAddress linkAddress(final String endpoint) throws IOException {
+        final int colon = endpoint.lastIndexOf(':');
+        final InetAddress host = AddressList.literal(endpoint.substring(0, colon));
+        final int port = Integer.parseInt(endpoint.substring(colon + 1)) + LinkSettings.PORT_OFFSET;
+        if (host == null || port > 65_535) {
+            throw new IOException(
+                    endpoint
+                            + " is no IP address with a port up to "
+                            + (65_535 - LinkSettings.PORT_OFFSET));
+        }
+        return new InetSocketAddress(host, port);
     }
 }

@@ -27,8 +27,7 @@ final class PayloadConnection {
     private final ErrorHandler errorHandler;
     private final BoundedAssembler assembler;
     private final FragmentHandler fragments = this::onFragment;
-    final String endpoint;
-
+    private final String endpoint;
     private long subscriptionId = Aeron.NULL_VALUE;
     private long publicationId = Aeron.NULL_VALUE;
     private FrameLengths frames;
@@ -38,16 +37,13 @@ final class PayloadConnection {
     private long connectedNs;
     private boolean wasConnected;
     private boolean wasAnswered;
-    private long incarnation;
-    private long formerIncarnation;
+    private boolean hasFailed;
     private long retryAtNs;
     private int statedVersion;
     private String unreached;
 
     /** Why the media driver last refused to open the streams, or null once they are open. */
     private String refusal;
-
-    long lastUsedNs;
 
     PayloadConnection(
             final Aeron aeron,
@@ -62,26 +58,8 @@ final class PayloadConnection {
         this.pair = pair;
         this.endpoint = endpoint;
         assembler = new BoundedAssembler(handler, onTooLong);
-        lastUsedNs = nowNs;
-        retryAtNs = nowNs;
-    }
 
-    /**
-     * Selects the worker process, and reconnects if a new one has taken over the endpoint: the
-     * media driver ties a response channel to the first process that it reached.
-     */
-    void meet(final long nowNs, final long workerIncarnation) {
-        if (workerIncarnation == 0
-                || workerIncarnation == incarnation
-                || workerIncarnation == formerIncarnation) {
-            return;
-        }
-        if (incarnation != 0) {
-            close();
-            retryAtNs = nowNs;
-        }
-        formerIncarnation = incarnation;
-        incarnation = workerIncarnation;
+        retryAtNs = nowNs;
     }
 
     /** Returns whether the transport accepted the message. */
@@ -112,6 +90,11 @@ final class PayloadConnection {
             }
             return 0;
         }
+    }
+
+    /** Returns whether the streams were given up without any response from the worker. */
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Returns why messages cannot be sent, or "" if the streams are open. */
@@ -222,6 +205,7 @@ final class PayloadConnection {
         }
         wasAnswered |= answered;
         if (isBroken(nowNs, connected, answered)) {
+            hasFailed = !wasAnswered;
             // A worker that returns on this endpoint is a new process and needs new streams.
             retryAtNs = nowNs - openedNs > CONNECT_LIMIT_NS ? nowNs : nowNs + RETRY_NS;
             close();

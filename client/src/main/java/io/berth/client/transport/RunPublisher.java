@@ -19,8 +19,7 @@ public final class RunPublisher {
     @FunctionalInterface
     public interface WorkerOffer {
         /** Returns whether the transport accepted the message. {@code incarnation} 0 means any. */
-        boolean offer(
-                long nowNs, String endpoint, long incarnation, DirectBuffer buffer, int length);
+        boolean offer(long nowNs, Placement to, long incarnation, DirectBuffer buffer, int length);
     }
 
     private static final int OPEN_RUN_VERSION = 2;
@@ -70,7 +69,7 @@ public final class RunPublisher {
             final int length) {
         return isLocal(to)
                 ? local.toWorker.offer(message, length, null)
-                : workers.offer(nowNs, to.endpoint, incarnation, message, length);
+                : workers.offer(nowNs, to, incarnation, message, length);
     }
 
     /** Sends the placement with its payload. */

@@ -4,6 +4,7 @@ import io.berth.client.transport.BalancerSession;
 import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.schemas.protocol.MessageHeaderDecoder;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
+import io.berth.tls.LinkSettings;
 import io.berth.transport.FreePorts;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -45,12 +46,14 @@ public abstract class StandInLink implements BalancerSession {
         this.handler = handler;
     }
 
-    /** Returns a free ephemeral port whose successor is free too, as a worker needs. */
+    /** Returns a free ephemeral port for which the other ports of a worker are free too. */
     public static int freePortPair() throws IOException {
         while (true) {
             try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName(HOST))) {
                 final int port = socket.getLocalPort();
-                if (port < MAX_PORT && FreePorts.isFree(port + 1)) {
+                if (port <= MAX_PORT - LinkSettings.PORT_OFFSET
+                        && FreePorts.isFree(port + 1)
+                        && FreePorts.isFree(port + LinkSettings.PORT_OFFSET)) {
                     return port;
                 }
             }
@@ -145,5 +148,5 @@ public abstract class StandInLink implements BalancerSession {
 
     /** The streams close with their Aeron client. */
     @Override
-    public final void close() {}
+    public void close() {}
 }

@@ -216,7 +216,7 @@ final class TransferRig {
     private final class ClientSide implements ClientOutput {
         private final RunPublisher publisher =
                 new RunPublisher(
-                        (now, endpoint, incarnation, buffer, length) ->
+                        (now, to, incarnation, buffer, length) ->
                                 toWorker.add(copy(buffer, 0, length)));
 
         @Override
@@ -241,6 +241,7 @@ final class TransferRig {
                                 .timeoutNs(20_000_000_000L)
                                 .payloadLength(invoke.payloadLength())
                                 .endpoint("127.0.0.1:4000")
+                                .workerName("w1")
                                 .buffer());
             }
             return true;

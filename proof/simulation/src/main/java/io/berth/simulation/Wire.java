@@ -55,8 +55,7 @@ public final class Wire {
             new IngressAdapter(decoded.target(), refused.target(), events);
     private final KeyFile keys;
     private final RunPublisher runs =
-            new RunPublisher(
-                    (nowNs, endpoint, incarnation, buffer, length) -> keep(buffer, length));
+            new RunPublisher((nowNs, to, incarnation, buffer, length) -> keep(buffer, length));
     private final Tampering tampering;
     private byte[] toWorker;
     private EgressPublisher publisher;

@@ -23,6 +23,7 @@ import io.berth.logs.LogScan;
 import io.berth.metrics.MetricsServer;
 import io.berth.repeat.AttemptQuery;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
@@ -64,6 +65,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -171,7 +173,7 @@ public final class BerthWorker {
             final WorkerAgent agent =
                     new WorkerAgent(
                             context,
-                            driver.driver().sharedAgentInvoker(),
+                            driver.invoker(),
                             driver.aeron(),
                             driver.errors(),
                             log,
@@ -190,7 +192,9 @@ public final class BerthWorker {
             final Thread hook =
                     new Thread(() -> onShutdown(context, agent), "berth-worker-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
-            try (WorkerControl control = control(context, agent, logs, processes, metering, log);
+            try (ControlTls tls = tls(context, agent, driver, log);
+                    WorkerControl control =
+                            control(context, agent, logs, processes, metering, tls, log);
                     LabelWatch ignoredLabels = watchLabels(context, agent, log);
                     CallWarmUp warmUp =
                             CallWarmUp.start(
@@ -282,6 +286,7 @@ public final class BerthWorker {
             final FunctionLogs logs,
             final ProcessSandboxes processes,
             final Metering metering,
+            final ControlTls tls,
             final ProcessLog log) {
         final Map<String, WorkerRoute> routes = new HashMap<>();
         final LogsRoute logsRoute = new LogsRoute(logs, context.settings().name());
@@ -303,13 +308,43 @@ public final class BerthWorker {
                         context.endpoint().port() + NodeProof.PORT_OFFSET),
                 agent.verifier()::key,
                 routes,
-                context.tls().isOn()
-                        ? new ControlTls(
-                                context.tls().isRequired(),
-                                new AnyNode(context.ingressEndpoints(), context::identity),
-                                log)
-                        : null,
+                tls,
                 log);
+    }
+
+    /**
+     * Starts to ask for a certificate, and accepts links with it if they are on. Returns null
+     * without TLS.
+     */
+    private static ControlTls tls(
+            final WorkerContext context,
+            final WorkerAgent agent,
+            final WorkerDriver driver,
+            final ProcessLog log) {
+        if (!context.tls().isOn()) {
+            return null;
+        }
+        // A node of release 0.4 issues no certificate with a name.
+        final ControlTls tls =
+                new ControlTls(
+                        context.tls().isRequired(),
+                        new AnyNode(context.ingressEndpoints(), context::identity),
+                        driver.links() == null ? List.of() : List.of(context.settings().name()),
+                        log);
+        try {
+            if (driver.links() != null) {
+                agent.serve(driver.links(), tls::certificate, driver.cycle());
+            }
+        } catch (final IOException problem) {
+            tls.close();
+            throw WorkerStartException.missingResource(
+                    "%s: TCP port %s cannot be bound (%s): free it, or choose another berth.worker.endpoint"
+                            .formatted(
+                                    LinkSettings.KEY,
+                                    context.endpoint().port() + LinkSettings.PORT_OFFSET,
+                                    problem.getMessage()));
+        }
+        return tls;
     }
 
     private static LabelWatch watchLabels(

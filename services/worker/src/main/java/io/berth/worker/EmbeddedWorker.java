@@ -2,6 +2,7 @@ package io.berth.worker;
 
 import io.berth.client.transport.ClientDriver;
 import io.berth.client.transport.ClusterLink;
+import io.berth.client.transport.LinkChoice;
 import io.berth.concurrent.BackgroundThread;
 import io.berth.control.AnyNode;
 import io.berth.control.NodeListWatch;
@@ -81,7 +82,7 @@ public final class EmbeddedWorker implements AutoCloseable {
             final KeyFile.Entry key,
             final HandlerSource handlers,
             final Consumer<String> log) {
-        this(onLoopback(ingress, key), handlers, log);
+        this(onLoopback(ingress, key), LinkChoice.OFF, handlers, log);
         thread.start();
     }
 
@@ -99,11 +100,15 @@ public final class EmbeddedWorker implements AutoCloseable {
                         KeyFile.of(List.of()),
                         server.pairFile,
                         PayloadServer.DEFAULT_MAX_PAIRS),
+                LinkChoice.of(server.ingress),
                 handlers,
                 log);
         try {
             agent.offer(server.offers);
             control = openControl(server);
+            if (driver.links() != null) {
+                agent.serve(driver.links(), control::certificate, cycle);
+            }
             nodeList = NodeListWatch.start(server.ingress, null, log);
         } catch (final IOException | RuntimeException problem) {
             CloseHelper.quietCloseAll(control, agent::onClose, driver);
@@ -113,7 +118,10 @@ public final class EmbeddedWorker implements AutoCloseable {
     }
 
     private EmbeddedWorker(
-            final WorkerContext context, final HandlerSource handlers, final Consumer<String> log) {
+            final WorkerContext context,
+            final LinkChoice links,
+            final HandlerSource handlers,
+            final Consumer<String> log) {
         this.log = log;
         thread =
                 new BackgroundThread(
@@ -122,7 +130,7 @@ public final class EmbeddedWorker implements AutoCloseable {
                         this::run);
         driver =
                 ClientDriver.launchOnOneThread(
-                        context.ingressEndpoints(), error -> log.accept("error: " + error));
+                        context.ingressEndpoints(), links, error -> log.accept("error: " + error));
         cycle = driver.newDutyCycle();
         try {
             agent =
@@ -169,6 +177,7 @@ public final class EmbeddedWorker implements AutoCloseable {
                 Map.of(AttemptQuery.PATH, attempts::answer, ActivityQuery.PATH, activity::answer),
                 server.tls,
                 new AnyNode(server.ingress, () -> Identity.load(server.pairFile)),
+                driver.links() == null ? List.of() : List.of(server.settings.name()),
                 log);
     }
 
@@ -210,7 +219,8 @@ public final class EmbeddedWorker implements AutoCloseable {
             log.accept("the worker has stopped: " + agent.haltReason().text());
         } finally {
             registered.completeExceptionally(new IllegalStateException("the worker has stopped"));
-            CloseHelper.quietCloseAll(agent::stopSandboxes, nodeList, control, driver);
+            CloseHelper.quietCloseAll(
+                    agent::stopSandboxes, agent::stopListening, nodeList, control, driver);
         }
     }
 

@@ -6,6 +6,8 @@ import io.berth.client.transport.ClusterLink;
 import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.Login;
+import io.berth.client.transport.PeerLinks;
+import io.berth.tls.IssuedCertificate;
 import io.berth.transport.DutyCycle;
 import io.berth.transport.WaitingIdleStrategy;
 import io.berth.wire.StartProblemText;
@@ -28,12 +30,14 @@ import io.berth.worker.transport.KeyVerifier;
 import io.berth.worker.transport.PayloadServer;
 import io.berth.worker.transport.WorkerTransport;
 import io.berth.worker.usage.Tallies;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
@@ -78,6 +82,7 @@ public final class WorkerAgent implements Agent {
     private final Predicate<StartProblem> teller = this::tell;
     private final AtomicReference<List<String>> newLabels = new AtomicReference<>();
 
+    private Supplier<IssuedCertificate> certificate;
     private LoadMeter meter;
     private Tallies tallies;
     private SandboxListener sandboxListener;
@@ -193,6 +198,18 @@ public final class WorkerAgent implements Agent {
     }
 
     /**
+     * Accepts callers' links. The worker opens its session only once it has a certificate, because
+     * nobody could reach its sandboxes before. Must be called before the first {@link #doWork}.
+     */
+    public void serve(
+            final PeerLinks peerLinks, final Supplier<IssuedCertificate> own, final DutyCycle cycle)
+            throws IOException {
+        payloads.serve(peerLinks.payloads(), own);
+        certificate = own;
+        transport.rest = cycle.newRest();
+    }
+
+    /**
      * Sets where in-process functions come from. Must be called before the first {@link #doWork}.
      */
     void loadHandlersFrom(final HandlerSource source) {
@@ -222,7 +239,10 @@ public final class WorkerAgent implements Agent {
     private int pollAeron() {
         final int driven = driver.invoke();
         final long nowNs = clock.nanoTime();
-        int work = link.poll(nowNs) + introduction.poll(nowNs);
+        int work =
+                lacksCertificate()
+                        ? aeron.conductorAgentInvoker().invoke()
+                        : link.poll(nowNs) + introduction.poll(nowNs);
 
         if (aeron.isClosed()) {
             // A closed Aeron client never recovers, so the process must exit.
@@ -236,10 +256,15 @@ public final class WorkerAgent implements Agent {
         return driven + work;
     }
 
+    private boolean lacksCertificate() {
+        return certificate != null && certificate.get() == null;
+    }
+
     @Override
     public int doWork() {
         final boolean rests = transport.rest.mayContinue(clock.nanoTime()) && link.isSettled();
         final int work = (rests ? 0 : pollAeron()) + payloads.pollLocal();
+        hasNews |= payloads.pollLinks() > 0;
         long nowNs = clock.nanoTime();
         if (meter != null) {
             meter.poll(nowNs, protocol.load());
@@ -254,6 +279,7 @@ public final class WorkerAgent implements Agent {
             protocol.relabel(nowNs, newLabels.getAndSet(null));
         }
         final int due = protocol.poll(nowNs);
+        payloads.flushLinks();
         if (tallies != null) {
             tallies.poll(nowNs);
         }
@@ -269,7 +295,9 @@ public final class WorkerAgent implements Agent {
 
     /** Returns how long the worker's thread may wait while idle. Worker thread only. */
     public long longestWaitNs() {
-        if (!link.isSettled() || introduction.isUnderWay() || drainRequested) {
+        if (!link.isSettled() && !lacksCertificate()
+                || introduction.isUnderWay()
+                || drainRequested) {
             return WaitingIdleStrategy.SHORT_NS;
         }
         final long nowNs = clock.nanoTime();
@@ -298,6 +326,11 @@ public final class WorkerAgent implements Agent {
         payloads.close();
         counters.close();
         CloseHelper.quietClose(aeron);
+    }
+
+    /** Frees the ports of a worker that ends without {@link #onClose}. */
+    void stopListening() {
+        payloads.close();
     }
 
     /** Makes the worker report other labels. Thread safe. */

@@ -1,6 +1,7 @@
 package io.berth.worker;
 
 import io.berth.client.transport.ClientDriver;
+import io.berth.client.transport.LinkChoice;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.warmup.CallWarmUp;
 import io.berth.client.warmup.StandInLink;
@@ -43,13 +44,16 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
     WorkerCallPath(final boolean isShared) throws IOException {
         final KeyFile.Entry key = KeyFile.Entry.random(StartingBalancer.NAME, 1);
         final WorkerContext context = contextWith(key);
-        driver = ClientDriver.launchOnOneThread(StandInLink.INGRESS, error -> {});
+        final LinkChoice links = LinkChoice.forWarmUp(StandInLink.INGRESS, StartingBalancer.NAME);
+        driver = ClientDriver.launchOnOneThread(StandInLink.INGRESS, links, error -> {});
         sandboxes = new ThreadSandboxes();
         cycle = driver.newDutyCycle();
         idle = driver.newPeersStrategy(this::longestWaitNs);
         final LocalWorker local = new LocalWorker(Runnable::run);
         local.open(BookedCaller.LOCAL, cycle::wake);
-        caller = new BookedCaller(driver.aeron(), key, isShared ? local : null, cycle::wake);
+        caller =
+                new BookedCaller(
+                        driver.aeron(), driver.links(), key, isShared ? local : null, cycle::wake);
         try {
             agent =
                     new WorkerAgent(
@@ -63,7 +67,10 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
                             FunctionLogs.discarding(sandboxes.loop()),
                             sandboxes,
                             (link, handler) -> new StartingBalancer(handler, caller));
-        } catch (final RuntimeException problem) {
+            if (driver.links() != null) {
+                agent.serve(driver.links(), links::standIn, cycle);
+            }
+        } catch (final IOException | RuntimeException problem) {
             CloseHelper.quietCloseAll(sandboxes, driver);
             throw problem;
         }
@@ -96,7 +103,7 @@ final class WorkerCallPath implements CallWarmUp.CallPath, DutyCycle.Duty {
         try {
             cycle.run(this);
         } finally {
-            CloseHelper.quietCloseAll(sandboxes, driver);
+            CloseHelper.quietCloseAll(agent::stopListening, sandboxes, driver);
         }
     }
 

@@ -3,11 +3,14 @@ package io.berth.worker;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.berth.client.transport.LinkChoice;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.PeerLinks;
 import io.berth.config.IngressEndpoints;
 import io.berth.transport.DriverDirectory;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
+import io.berth.transport.LinkedDriver;
 import io.berth.transport.SocketWaiter;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -19,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentInvoker;
 
 /** The embedded media driver and its Aeron client, both run by the worker's thread. */
 final class WorkerDriver implements AutoCloseable {
@@ -32,8 +36,9 @@ final class WorkerDriver implements AutoCloseable {
     private final SocketWaiter waiter;
     private final DutyCycle cycle;
     private final DriverDirectory directory;
-    private final MediaDriver driver;
+
     private final Aeron aeron;
+    private final PeerLinks links;
 
     private WorkerDriver(final WorkerContext context, final Consumer<String> log) {
         requireFreePorts(context);
@@ -47,11 +52,20 @@ final class WorkerDriver implements AutoCloseable {
         waiter = SocketWaiter.open();
         cycle = new DutyCycle(waiter, waiter::wake);
         try {
-            driver = directory.launch(driverContext(context, errorHandler), FIRST_STREAMS_LENGTH);
+            links =
+                    PeerLinks.open(
+                            LinkChoice.of(context.ingressEndpoints()),
+                            context.ingressEndpoints(),
+                            waiter,
+                            waiter,
+                            errorHandler,
+                            log);
+            final MediaDriver driver =
+                    directory.launch(driverContext(context, errorHandler), FIRST_STREAMS_LENGTH);
             aeron =
                     Aeron.connect(
                             DriverSetup.newClientContext(driver.aeronDirectoryName())
-                                    .driverAgentInvoker(driver.sharedAgentInvoker())
+                                    .driverAgentInvoker(LinkedDriver.invoker(driver, waiter))
                                     .useConductorAgentInvoker(true)
                                     .errorHandler(errorHandler)
                                     .subscriberErrorHandler(errorHandler));
@@ -72,8 +86,14 @@ final class WorkerDriver implements AutoCloseable {
         return new WorkerDriver(context, log);
     }
 
-    MediaDriver driver() {
-        return driver;
+    /** Returns what runs the driver and its links. */
+    AgentInvoker invoker() {
+        return aeron.context().driverAgentInvoker();
+    }
+
+    /** Returns null if links are off. */
+    PeerLinks links() {
+        return links;
     }
 
     /** Returns the waiter on which the driver's thread blocks while idle. */

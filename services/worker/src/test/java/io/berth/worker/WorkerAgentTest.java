@@ -22,11 +22,7 @@ class WorkerAgentTest {
         try (WorkerDriver driver = WorkerDriver.launch(context, line -> {})) {
             final WorkerAgent agent =
                     new WorkerAgent(
-                            context,
-                            driver.driver().sharedAgentInvoker(),
-                            driver.aeron(),
-                            driver.errors(),
-                            line -> {});
+                            context, driver.invoker(), driver.aeron(), driver.errors(), line -> {});
             for (int i = 0; i < 100; i++) {
                 agent.doWork();
             }

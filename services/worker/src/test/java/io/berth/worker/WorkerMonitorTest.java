@@ -55,11 +55,7 @@ class WorkerMonitorTest implements ProcessHost {
                 LoadMeter meter = LoadMeter.start(context.load(), this, () -> {}, line -> {})) {
             final WorkerAgent agent =
                     new WorkerAgent(
-                            context,
-                            driver.driver().sharedAgentInvoker(),
-                            driver.aeron(),
-                            driver.errors(),
-                            line -> {});
+                            context, driver.invoker(), driver.aeron(), driver.errors(), line -> {});
             monitor.watch(agent.counters(), meter);
             Eventually.await(
                     Duration.ofSeconds(30),

@@ -6,6 +6,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.berth.client.transport.ClientDriver;
+import io.berth.client.transport.LinkChoice;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -53,7 +54,10 @@ public final class UdpDriver implements OperationDriver {
     public static UdpDriver connect(final String ping, final String pong) {
         final UdpDriver driver =
                 new UdpDriver(
-                        ClientDriver.launchOnOneThread("0=" + ping, Loader::complain), ping, pong);
+                        ClientDriver.launchOnOneThread(
+                                "0=" + ping, LinkChoice.OFF, Loader::complain),
+                        ping,
+                        pong);
         final long limitNs = System.nanoTime() + CONNECT_NS;
         while (!driver.pings.isConnected() || !driver.pongs.isConnected()) {
             driver.runAeron();

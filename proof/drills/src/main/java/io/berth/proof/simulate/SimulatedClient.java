@@ -50,8 +50,8 @@ final class SimulatedClient implements ClientOutput {
         final Timeline.Link toWorkers = time.new Link(Timeline.DIRECT_DELAY_NS);
         runs =
                 new RunPublisher(
-                        (nowNs, endpoint, incarnation, buffer, length) -> {
-                            final SimulatedWorker worker = workers.get(endpoint);
+                        (nowNs, to, incarnation, buffer, length) -> {
+                            final SimulatedWorker worker = workers.get(to.endpoint);
                             toWorkers.send(
                                     buffer, 0, length, copy -> worker.onClientMessage(index, copy));
                             return true;

@@ -4,6 +4,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.berth.client.transport.ClientDriver;
+import io.berth.client.transport.LinkChoice;
 import io.berth.errors.Failure;
 import io.berth.wire.PayloadLimits;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +30,8 @@ final class BareStream implements AutoCloseable {
     private int received;
 
     BareStream(final String ingress) {
-        from = ClientDriver.launchOnOneThread(ingress, error -> failure = error);
-        to = ClientDriver.launchOnOneThread(ingress, error -> failure = error);
+        from = ClientDriver.launchOnOneThread(ingress, LinkChoice.OFF, error -> failure = error);
+        to = ClientDriver.launchOnOneThread(ingress, LinkChoice.OFF, error -> failure = error);
         subscription = to.aeron().addSubscription("aeron:udp?endpoint=127.0.0.1:0", STREAM_ID);
         work(to, () -> 0, () -> subscription.resolvedEndpoint() != null);
         publication =

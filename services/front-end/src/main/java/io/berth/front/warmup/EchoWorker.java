@@ -4,9 +4,11 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.berth.client.transport.BoundedAssembler;
+import io.berth.client.transport.CallerLinks;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.MessagePipe;
 import io.berth.client.transport.PayloadChannels;
+import io.berth.client.transport.PeerLinks;
 import io.berth.client.transport.StreamPair;
 import io.berth.schemas.payload.BookingRefusedEncoder;
 import io.berth.schemas.payload.CloseRunEncoder;
@@ -19,6 +21,9 @@ import io.berth.schemas.payload.RunDecoder;
 import io.berth.schemas.payload.RunEnd;
 import io.berth.wire.BookingMark;
 import io.berth.wire.CpuLoad;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -51,13 +56,44 @@ final class EchoWorker {
     private final Subscription runs;
     private ExclusivePublication results;
 
-    EchoWorker(final Aeron aeron, final String endpoint, final LocalWorker local) {
+    /** Null unless the process uses links. */
+    private final CallerLinks callers;
+
+    EchoWorker(
+            final Aeron aeron,
+            final PeerLinks links,
+            final String endpoint,
+            final LocalWorker local) {
         this.local = local;
         this.aeron = aeron;
         this.endpoint = endpoint;
         runs =
                 aeron.addSubscription(
                         PayloadChannels.runSubscription(endpoint), PayloadChannels.RUN_STREAM_ID);
+        try {
+            callers =
+                    links == null
+                            ? null
+                            : new CallerLinks(
+                                    links.payloads(),
+                                    endpoint,
+                                    links.choice()::standIn,
+                                    1,
+                                    this::respondOnLink);
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    void close() {
+        CloseHelper.quietClose(callers);
+    }
+
+    private void respondOnLink(
+            final long replyTo, final DirectBuffer buffer, final int offset, final int length) {
+        if (isRun(buffer, offset)) {
+            callers.send(replyTo, out, response());
+        }
     }
 
     int poll() {

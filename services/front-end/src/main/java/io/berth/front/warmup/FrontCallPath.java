@@ -5,6 +5,7 @@ import io.berth.client.BerthClient;
 import io.berth.client.InvokeClientContext;
 import io.berth.client.InvokeOptions;
 import io.berth.client.protocol.ClientSettings;
+import io.berth.client.transport.LinkChoice;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.warmup.BlockingHttp;
 import io.berth.client.warmup.CallWarmUp;
@@ -99,9 +100,11 @@ public final class FrontCallPath implements CallWarmUp.CallPath {
                                 .localWorker(isShared ? local : null)
                                 .ingressEndpoints(StandInLink.INGRESS)
                                 .standIn(
+                                        LinkChoice.forWarmUp(
+                                                StandInLink.INGRESS, GrantingBalancer.WORKER),
                                         (link, handler) ->
                                                 new GrantingBalancer(
-                                                        link.aeron(), handler, workerPort, local)));
+                                                        link, handler, workerPort, local)));
         final Routes routes =
                 routesTo(
                         chainTo(Invoker.of(client)),

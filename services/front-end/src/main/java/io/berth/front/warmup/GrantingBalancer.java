@@ -1,6 +1,6 @@
 package io.berth.front.warmup;
 
-import io.aeron.Aeron;
+import io.berth.client.transport.ClusterLinkContext;
 import io.berth.client.transport.ClusterLinkHandler;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.warmup.StandInLink;
@@ -25,6 +25,8 @@ import org.agrona.DirectBuffer;
 
 /** Places every request of a client on an {@link EchoWorker}. */
 final class GrantingBalancer extends StandInLink {
+    static final String WORKER = "warm-up";
+
     /** Fewer than the callers, so that calls also wait in the client. */
     private static final int SLOTS = 2;
 
@@ -39,7 +41,7 @@ final class GrantingBalancer extends StandInLink {
     private long token;
 
     GrantingBalancer(
-            final Aeron aeron,
+            final ClusterLinkContext context,
             final ClusterLinkHandler client,
             final int port,
             final LocalWorker local) {
@@ -48,7 +50,12 @@ final class GrantingBalancer extends StandInLink {
         local.workerId = ID;
         local.open(LOCAL_ENDPOINT, () -> {});
         endpoint = HOST + ':' + port;
-        worker = new EchoWorker(aeron, endpoint, local);
+        worker = new EchoWorker(context.aeron(), context.links(), endpoint, local);
+    }
+
+    @Override
+    public void close() {
+        worker.close();
     }
 
     @Override
@@ -126,7 +133,8 @@ final class GrantingBalancer extends StandInLink {
                                         : request.payloadLength())
                         .kind(PlacementKind.WARM)
                         .availableCpu(CpuLoad.ONE)
-                        .endpoint(isLocal ? LOCAL_ENDPOINT : endpoint));
+                        .endpoint(isLocal ? LOCAL_ENDPOINT : endpoint)
+                        .workerName(WORKER));
     }
 
     private void end(final CancelDecoder request) {

@@ -17,10 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * TLS on a worker's control port. Only nodes connect to it, so its certificate need not outlast the
- * process. Thread-safe.
- */
+/** TLS on a worker's control port. Its certificate need not outlast the process. Thread-safe. */
 public final class ControlTls implements AutoCloseable {
     /**
      * A node may connect just after the worker's key was authorised, and before the next attempt.
@@ -30,14 +27,23 @@ public final class ControlTls implements AutoCloseable {
     private final boolean isRequired;
     private final CertificateKeeper keeper;
 
-    /** Starts to ask the nodes for a certificate, and returns immediately. */
-    public ControlTls(final boolean isRequired, final AnyNode nodes, final Consumer<String> log) {
+    /** Starts to ask the nodes for a certificate with these names, and returns immediately. */
+    public ControlTls(
+            final boolean isRequired,
+            final AnyNode nodes,
+            final List<String> names,
+            final Consumer<String> log) {
         this.isRequired = isRequired;
         keeper =
                 new CertificateKeeper(
                         null,
-                        () -> CertificateRequest.send(nodes, ServerRole.WORKER, List.of(), ""),
+                        () -> CertificateRequest.send(nodes, ServerRole.WORKER, names, ""),
                         log);
+    }
+
+    /** Returns the certificate, which also serves for links, or null if there is none yet. */
+    public IssuedCertificate certificate() {
+        return keeper.current();
     }
 
     /** Lets a new connection start TLS, if there is a certificate. May block. */

@@ -6,6 +6,7 @@ import io.berth.control.AnyNode;
 import io.berth.control.CertificateRequest;
 import io.berth.errors.Errors;
 import io.berth.tls.CertificateKeeper;
+import io.berth.tls.IssuedCertificate;
 import io.berth.tls.ServerRole;
 import io.berth.tls.TlsServer;
 import io.berth.tls.TlsSettings;
@@ -52,6 +53,7 @@ public final class ThreadedControl implements AutoCloseable {
      *
      * @param keys returns the placement-signing key for an ID, or null; called from any thread.
      * @param nodes issue the certificate, unless TLS is off.
+     * @param names the names in that certificate.
      */
     public ThreadedControl(
             final InetSocketAddress address,
@@ -59,6 +61,7 @@ public final class ThreadedControl implements AutoCloseable {
             final Map<String, WorkerRoute> routes,
             final TlsSettings.Mode tls,
             final AnyNode nodes,
+            final List<String> names,
             final Consumer<String> log)
             throws IOException {
         this.routes = Map.copyOf(routes);
@@ -68,9 +71,7 @@ public final class ThreadedControl implements AutoCloseable {
                         ? null
                         : new CertificateKeeper(
                                 null,
-                                () ->
-                                        CertificateRequest.send(
-                                                nodes, ServerRole.WORKER, List.of(), ""),
+                                () -> CertificateRequest.send(nodes, ServerRole.WORKER, names, ""),
                                 log);
         certificate = keeper;
         try {
@@ -85,6 +86,11 @@ public final class ThreadedControl implements AutoCloseable {
             CloseHelper.quietClose(keeper);
             throw problem;
         }
+    }
+
+    /** Returns the certificate, which also serves for links, or null if there is none. */
+    public IssuedCertificate certificate() {
+        return certificate == null ? null : certificate.current();
     }
 
     /** Returns whether the nodes can use the port, which with TLS takes a certificate. */

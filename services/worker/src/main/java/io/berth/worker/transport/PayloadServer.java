@@ -1,11 +1,17 @@
 package io.berth.worker.transport;
 
 import io.aeron.Aeron;
+import io.berth.client.transport.CallerLinks;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.MessagePipe;
 import io.berth.client.transport.PayloadChannels;
 import io.berth.client.transport.StreamPair;
+import io.berth.link.LinkLoop;
+import io.berth.tls.IssuedCertificate;
 import io.berth.worker.protocol.WorkerProtocol;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -21,6 +27,13 @@ public final class PayloadServer implements AutoCloseable {
     private final MessagePipe.Reader fromLocal;
     private LocalWorker local = LocalWorker.inOneCycle();
     private long polledLink;
+    private final String endpoint;
+    private final int maxPairs;
+
+    /** Both are null unless the worker has links. */
+    private LinkLoop loop;
+
+    private CallerLinks links;
 
     /**
      * @param endpoint an IP literal and port; the next port is the responses' control port.
@@ -34,6 +47,8 @@ public final class PayloadServer implements AutoCloseable {
             final int maxPairs) {
         this.clock = clock;
         this.protocol = protocol;
+        this.endpoint = endpoint;
+        this.maxPairs = maxPairs;
         fromLocal =
                 (buffer, offset, length, lent) ->
                         protocol.onCallerMessage(
@@ -45,6 +60,32 @@ public final class PayloadServer implements AutoCloseable {
     /** Serves the clients in this process too. */
     public void serve(final LocalWorker clients) {
         local = clients;
+    }
+
+    /** Serves callers over links too. */
+    public void serve(final LinkLoop payloads, final Supplier<IssuedCertificate> certificate)
+            throws IOException {
+        links =
+                new CallerLinks(
+                        payloads,
+                        endpoint,
+                        certificate,
+                        maxPairs,
+                        (replyTo, buffer, offset, length) ->
+                                protocol.onCallerMessage(
+                                        clock.nanoTime(), replyTo, buffer, offset, length));
+        loop = payloads;
+    }
+
+    /** Handles the messages that have come over links, and returns the work count. */
+    public int pollLinks() {
+        return loop == null ? 0 : loop.poll();
+    }
+
+    public void flushLinks() {
+        if (loop != null) {
+            loop.flush();
+        }
     }
 
     /** Handles the messages that have come over Aeron, and returns the number of fragments read. */
@@ -68,12 +109,12 @@ public final class PayloadServer implements AutoCloseable {
 
     /** Returns the number of connected callers. */
     public int pairs() {
-        return small.pairs() + local.links().length;
+        return small.pairs() + local.links().length + (links == null ? 0 : links.callers());
     }
 
     /** Returns the number of callers evicted at the connection limit. */
     public long evictions() {
-        return small.evictions();
+        return small.evictions() + (links == null ? 0 : links.evictions());
     }
 
     /** Returns the number of oversized messages that were dropped during reassembly. */
@@ -91,6 +132,9 @@ public final class PayloadServer implements AutoCloseable {
 
     boolean send(
             final long replyTo, final DirectBuffer message, final int length, final byte[] lent) {
+        if (CallerLinks.isLink(replyTo)) {
+            return links.send(replyTo, message, length);
+        }
         for (final LocalWorker.Link link : local.links()) {
             if (link.id == replyTo) {
                 return link.toClient.offer(message, length, lent);
@@ -102,16 +146,22 @@ public final class PayloadServer implements AutoCloseable {
 
     boolean takesChunks(final long replyTo) {
         final PayloadPair pair = find(replyTo);
-        return pair == null ? isLocal(replyTo) : PayloadChannels.versionOf(pair.image) > 1;
+        return pair == null
+                ? isLocal(replyTo) || CallerLinks.isLink(replyTo)
+                : PayloadChannels.versionOf(pair.image) > 1;
     }
 
     boolean hasRoomFor(final long replyTo) {
+        if (CallerLinks.isLink(replyTo)) {
+            return links.hasRoom(replyTo);
+        }
         final PayloadPair pair = find(replyTo);
         return pair == null || pair.hasRoom();
     }
 
     @Override
     public void close() {
+        CloseHelper.quietClose(links);
         small.close();
         bulk.close();
     }

@@ -1,6 +1,7 @@
 package io.berth.worker.transport;
 
 import io.berth.client.transport.BalancerSession;
+import io.berth.client.transport.CallerLinks;
 import io.berth.schemas.protocol.BooleanType;
 import io.berth.schemas.protocol.MessageHeaderEncoder;
 import io.berth.schemas.protocol.RejectReason;
@@ -57,7 +58,7 @@ public final class WorkerTransport implements WorkerOutput {
     @Override
     public boolean sendToCaller(final long replyTo, final DirectBuffer message, final int length) {
         final boolean isSent = payloads.send(replyTo, message, length);
-        return isLocal(replyTo) ? isSent : overAeron(isSent);
+        return isLocal(replyTo) || CallerLinks.isLink(replyTo) ? isSent : overAeron(isSent);
     }
 
     private boolean overAeron(final boolean isSent) {

@@ -6,6 +6,7 @@ import io.berth.client.protocol.Placement;
 import io.berth.client.transport.LocalWorker;
 import io.berth.client.transport.MessagePipe;
 import io.berth.client.transport.PayloadConnections;
+import io.berth.client.transport.PeerLinks;
 import io.berth.client.transport.RunPublisher;
 import io.berth.client.transport.StreamPair;
 import io.berth.schemas.payload.BookingRefusedDecoder;
@@ -91,6 +92,7 @@ public final class BookedCaller {
     /** {@code worker} is null unless most runs should be passed in memory. */
     public BookedCaller(
             final Aeron aeron,
+            final PeerLinks links,
             final KeyFile.Entry key,
             final LocalWorker worker,
             final Runnable wake) {
@@ -100,8 +102,9 @@ public final class BookedCaller {
         connections =
                 new PayloadConnections(
                         aeron,
+                        links,
                         StreamPair.SMALL,
-                        (buffer, offset, length, frame) -> onMessage(buffer, offset),
+                        (buffer, offset, length) -> onMessage(buffer, offset),
                         // The warm-up reports its own timeout.
                         error -> {},
                         1,
@@ -120,6 +123,7 @@ public final class BookedCaller {
         placement.requestSlot = bookings.size();
         placement.payloadLength = BookingMark.of(BOOKING_NS);
         placement.keyId = key.keyId();
+        placement.workerName = key.workerName();
         placement.workerVersion = ResultDecoder.availableCpuSinceVersion();
         if (local != null && bookings.size() < StartingBalancer.SANDBOXES - 1) {
             placement.endpoint = LOCAL;

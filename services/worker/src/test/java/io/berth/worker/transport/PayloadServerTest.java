@@ -125,8 +125,9 @@ class PayloadServerTest {
         try (PayloadConnections client =
                 new PayloadConnections(
                         aeron,
+                        null,
                         StreamPair.SMALL,
-                        (message, offset, length, header) -> {},
+                        (message, offset, length) -> {},
                         error -> {},
                         1,
                         WAIT_NS)) {
