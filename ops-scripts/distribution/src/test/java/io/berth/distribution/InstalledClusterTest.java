@@ -53,7 +53,8 @@ class InstalledClusterTest {
 
     @TempDir private Path directory;
     private final FreePorts ports = new FreePorts();
-    private final List<Integer> nodePorts = List.of(fivePorts(), fivePorts(), fivePorts());
+    private final List<Integer> nodePorts =
+            List.of(ports.nextRun(5), ports.nextRun(5), ports.nextRun(5));
     private final List<String> nodeHttp =
             nodePorts.stream().map(port -> HOST + (port + 1)).toList();
     private final String ingress =
@@ -235,16 +236,6 @@ class InstalledClusterTest {
 
     private String berth(final int exitCode, final String line) throws Exception {
         return host.type(exitCode, "berth " + line + " --connect-timeout 60s --ingress " + ingress);
-    }
-
-    private int fivePorts() {
-        int first = ports.next();
-        for (int last = first; last < first + 4; ) {
-            final int next = ports.next();
-            first = next == last + 1 ? first : next;
-            last = next;
-        }
-        return first;
     }
 
     private void awaitSeries(final String query) {

@@ -3,6 +3,7 @@ package io.berth.ops.local;
 import io.berth.control.EventStoreAddress;
 import io.berth.errors.UserError;
 import io.berth.storage.DurableFiles;
+import io.berth.tls.LinkSettings;
 import io.berth.transport.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,6 +41,9 @@ public record ClusterDescription(
     private static final String FILE = "cluster.properties";
     private static final int PORTS_PER_NODE = 5;
 
+    /** Every process gets room for the port of its links, so that they can be turned on later. */
+    private static final int PORTS_WITH_LINKS = LinkSettings.PORT_OFFSET + 1;
+
     static ClusterDescription plan(
             final LocalClusterContext context, final String id, final Path sharedMemory) {
         final FreePorts ports = new FreePorts();
@@ -47,13 +51,13 @@ public record ClusterDescription(
         final List<String> nodeHosts = new ArrayList<>();
         for (int node = 0; node < context.nodes(); node++) {
             nodeHosts.add(context.places().host("node-" + node));
-            nodePorts.add(Stream.generate(ports::next).limit(PORTS_PER_NODE).toList());
+            nodePorts.add(portsFrom(ports.nextRun(PORTS_WITH_LINKS), PORTS_PER_NODE));
         }
         final List<Integer> workerPorts = new ArrayList<>();
         final List<String> workerHosts = new ArrayList<>();
         for (int worker = 0; worker < context.workers(); worker++) {
             workerHosts.add(context.places().host("worker-" + worker));
-            workerPorts.add(ports.nextPair());
+            workerPorts.add(ports.nextRun(PORTS_WITH_LINKS));
         }
         return new ClusterDescription(
                         id,
@@ -112,13 +116,21 @@ public record ClusterDescription(
         final Set<Integer> taken = new HashSet<>();
         nodePorts.forEach(taken::addAll);
         eventPorts.forEach(taken::addAll);
-        workerPorts.forEach(port -> taken.addAll(List.of(port, port + 1)));
+        workerPorts.forEach(port -> taken.addAll(portsFrom(port, PORTS_WITH_LINKS)));
+        Stream.concat(nodePorts.stream(), eventPorts.stream())
+                .forEach(own -> taken.add(own.get(0) + LinkSettings.PORT_OFFSET));
         final FreePorts free = new FreePorts();
         while (ports.size() < count) {
-            ports.add(
-                    Stream.generate(free::next).filter(taken::add).limit(PORTS_PER_NODE).toList());
+            final int first = free.nextRun(PORTS_WITH_LINKS);
+            if (Collections.disjoint(taken, portsFrom(first, PORTS_WITH_LINKS))) {
+                ports.add(portsFrom(first, PORTS_PER_NODE));
+            }
         }
         return ports;
+    }
+
+    private static List<Integer> portsFrom(final int first, final int count) {
+        return IntStream.range(first, first + count).boxed().toList();
     }
 
     /** Returns a copy with the context's profiles and event store. */

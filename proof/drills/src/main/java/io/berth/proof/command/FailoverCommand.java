@@ -146,6 +146,11 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
                     "What a round does: send --signal, or act like 'berth cluster step-down' or 'berth cluster restart' (default: signal; step-down for a running cluster).")
     private String by;
 
+    @Option(
+            names = "--links",
+            description = "Require TLS and links, as an installed cluster does (default: UDP).")
+    private boolean links;
+
     @Spec private CommandSpec failover;
 
     @Mixin private ConnectOptions connection;
@@ -158,6 +163,7 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
         JsonReport.checkWritable(plot);
         final FailoverSettings settings = settings();
         final FailoverBench bench = new FailoverBench(settings, output.progress());
+        bench.links(links);
         final FailoverReport report;
         try (Cleanup cleanup = new Cleanup("berth-end-failover", bench::close)) {
             if (connection.isGiven()) {
@@ -234,7 +240,8 @@ public final class FailoverCommand extends ReportingCommand implements ProofComm
                             "--threads",
                             "--snapshot-every",
                             "--node-property",
-                            "--keep"),
+                            "--keep",
+                            "--links"),
                     " applies only to a new cluster: omit --dir and --ingress");
         }
         if (means != FailoverSettings.Means.SIGNAL) {

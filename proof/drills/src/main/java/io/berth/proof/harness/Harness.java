@@ -64,6 +64,7 @@ public class Harness implements AutoCloseable {
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Object closing = new Object();
     private boolean hasStarted;
+    private boolean hasLinks;
     private AdminSession operator;
     private Supervisor supervisor;
     private volatile LocalCluster cluster;
@@ -105,6 +106,11 @@ public class Harness implements AutoCloseable {
         return new LocalClusterContext().records(true);
     }
 
+    /** Chooses whether the cluster will require TLS and links, as an installed one does. */
+    public final void links(final boolean areRequired) {
+        hasLinks = areRequired;
+    }
+
     /** Starts a cluster and waits until it is ready. Call only once; replaces a shared cluster. */
     public final LocalCluster start(final LocalClusterContext context) {
         return start(context, Duration.ZERO);
@@ -117,6 +123,9 @@ public class Harness implements AutoCloseable {
         }
         hasStarted = true;
         cluster = own(LocalCluster.create(context));
+        if (hasLinks) {
+            LocalLinks.require(cluster);
+        }
         new ClusterStarter(cluster, steps).warmUpFor(warmUp).start();
         return cluster;
     }
