@@ -9,12 +9,14 @@ import io.berth.client.FunctionSettings;
 import io.berth.cluster.ServiceCounters;
 import io.berth.code.FunctionRuntime;
 import io.berth.ops.admin.AdminSession;
+import io.berth.ops.local.LocalCluster;
 import io.berth.ops.local.LocalClusterContext;
 import io.berth.ops.local.LocalProcess;
 import io.berth.proof.process.ProcessFunctions;
 import java.net.URLClassLoader;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * A cluster with one worker of a release and one of this version. Each worker carries the name of
@@ -38,6 +40,13 @@ final class MixedFleet implements AutoCloseable {
      * @param nodes says how many nodes there are, and which version they run.
      */
     MixedFleet(final Released release, final LocalClusterContext nodes) {
+        this(release, nodes, cluster -> {});
+    }
+
+    MixedFleet(
+            final Released release,
+            final LocalClusterContext nodes,
+            final ThrowingConsumer<LocalCluster> prepare) {
         this.release = release;
         fleet =
                 TestCluster.of(
@@ -45,7 +54,10 @@ final class MixedFleet implements AutoCloseable {
                                 .workers(2)
                                 .workerLabel(0, SIDES.get(0))
                                 .workerLabel(1, SIDES.get(1)),
-                        cluster -> ReleasedProcess.update(cluster.worker(1).directory()));
+                        cluster -> {
+                            ReleasedProcess.update(cluster.worker(1).directory());
+                            prepare.accept(cluster);
+                        });
     }
 
     /** Creates a synthetic function that has the side's name and runs on its worker. */

@@ -28,6 +28,7 @@ import io.berth.schemas.protocol.WorkerPulseEncoder;
 import io.berth.schemas.protocol.WorkerReportEncoder;
 import io.berth.testing.Eventually;
 import io.berth.wire.Identity;
+import io.berth.wire.SessionCredentials;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -52,14 +53,19 @@ final class RawSession implements AutoCloseable {
      * @param key null: none.
      */
     RawSession(final MediaDriver driver, final String ingress, final Identity key) {
+        this(driver.aeronDirectoryName(), ingress, key);
+    }
+
+    RawSession(final String driverDirectory, final String ingress, final Identity key) {
         session =
                 AeronCluster.connect(
                         new AeronCluster.Context()
-                                .aeronDirectoryName(driver.aeronDirectoryName())
+                                .aeronDirectoryName(driverDirectory)
                                 .ingressChannel("aeron:udp?term-length=128k")
                                 .ingressEndpoints(ingress)
                                 .credentialsSupplier(new Login(false, () -> key))
                                 .egressChannel("aeron:udp?term-length=128k|endpoint=127.0.0.1:0")
+                                .egressStreamId(SessionCredentials.newAnswerStream())
                                 .messageTimeoutNs(LIMIT.toNanos())
                                 .egressListener(
                                         (sessionId, timestamp, buffer, offset, length, frame) ->

@@ -30,11 +30,14 @@ import io.berth.ops.local.PropertiesFile;
 import io.berth.ops.local.Signal;
 import io.berth.ops.local.Supervisor;
 import io.berth.proof.harness.Harness;
+import io.berth.proof.harness.LocalLinks;
 import io.berth.schemas.protocol.WorkerState;
 import io.berth.testing.Berth;
 import io.berth.testing.Eventually;
 import io.berth.testing.Http;
 import io.berth.testing.KeptLogs;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -64,6 +67,9 @@ public final class TestCluster extends Harness {
 
     /** An access key for front ends that check none. */
     public static final AccessKey ANY_KEY = new AccessKey("test", "default", "test");
+
+    /** With this system property, every test's cluster requires links. */
+    private static final String WITH_LINKS = "tests.links";
 
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(20);
 
@@ -103,7 +109,12 @@ public final class TestCluster extends Harness {
 
     /** Starts a cluster that requires keys. */
     public static TestCluster requiringKeys(final LocalClusterContext context) {
-        return startOrRetry(context, local -> {}, true);
+        return requiringKeys(context, local -> {});
+    }
+
+    public static TestCluster requiringKeys(
+            final LocalClusterContext context, final ThrowingConsumer<LocalCluster> prepare) {
+        return startOrRetry(context, prepare, true);
     }
 
     private static TestCluster startOrRetry(
@@ -132,7 +143,11 @@ public final class TestCluster extends Harness {
         final LocalCluster local = LocalCluster.create(context);
         final TestCluster cluster = new TestCluster(local);
         cluster.own(local);
+        cluster.own(() -> ClusterTls.use(local.ingress(), TlsSettings.OFF));
         try {
+            if (Boolean.getBoolean(WITH_LINKS)) {
+                LocalLinks.require(local);
+            }
             assertDoesNotThrow(() -> prepare.accept(local));
             final ClusterStarter starter = new ClusterStarter(local, line -> {});
             starter.start(
@@ -356,6 +371,12 @@ public final class TestCluster extends Harness {
     }
 
     // ---- waits and checks
+
+    public void awaitLog(final LocalProcess process, final String text) {
+        await(
+                "'" + text + "' in the log of " + process.name(),
+                () -> read(process.logFile()).contains(text));
+    }
 
     public boolean doAllLeadOrFollow() {
         return local().views().stream()

@@ -1,7 +1,6 @@
 package io.berth.system;
 
 import static io.berth.system.TestCluster.oneNode;
-import static io.berth.system.TestCluster.read;
 import static io.berth.testing.Berth.BERTH;
 import static io.berth.testing.Texts.assertHas;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -161,14 +160,14 @@ class TlsClusterTest {
         TlsFiles.set(cluster.worker(0), "berth.worker.endpoint.url", harness.url(0));
         cluster.frontEnds().start();
         cluster.startWorkers();
-        awaitLog(cluster.worker(0), "waits for a TLS certificate");
+        harness.awaitLog(cluster.worker(0), "waits for a TLS certificate");
         cluster.startNodes();
         cluster.start(cluster.eventMembers().get(0));
-        awaitLog(cluster.worker(0), "has a TLS certificate");
+        harness.awaitLog(cluster.worker(0), "has a TLS certificate");
     }
 
     private void assertFrontEndWaitsForItsKey() {
-        awaitLog(harness.frontEnd(0), "--all-tenants");
+        harness.awaitLog(harness.frontEnd(0), "--all-tenants");
         assertThrows(IOException.class, () -> get("127.0.0.1", "/live"));
         try (AdminClient admin = AdminClient.connect(cluster.handle(), Harness.LIMIT)) {
             admin.keys()
@@ -294,12 +293,6 @@ class TlsClusterTest {
 
     private static int portOf(final String address) {
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-    }
-
-    private void awaitLog(final LocalProcess process, final String text) {
-        harness.await(
-                "'" + text + "' in the log of " + process.name(),
-                () -> read(process.logFile()).contains(text));
     }
 
     private Path operatorKey() {

@@ -14,6 +14,7 @@ import io.berth.schemas.protocol.WorkerState;
 import io.berth.system.lambda.NotingFunction;
 import io.berth.testing.Program;
 import io.berth.tls.ClusterTls;
+import io.berth.tls.LinkSettings;
 import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,26 +71,29 @@ class TurningOnTlsTest {
     }
 
     @Test
-    void shouldTurnTlsOnWithoutLosingARequest() throws Exception {
+    void shouldTurnOnTlsAndThenLinksWithoutLosingARequest() throws Exception {
         final Path notes = Files.createFile(directory.resolve("notes"));
         traffic = new UpgradeTraffic(List.of(harness.url(0), harness.url(1)), notes);
         traffic.assertFlows("the start");
 
         final Path ca = TlsFiles.distribute(cluster);
-        restartAll("optional");
+        restartAll(TlsSettings.KEY, "optional");
         ClusterTls.saveForUser(
                 directory,
                 cluster.ingress(),
                 new TlsSettings(TlsSettings.Mode.REQUIRED, ca).readAuthority(),
                 false);
-        restartAll("required");
+        restartAll(TlsSettings.KEY, "required");
+        harness.newOperator();
+        restartAll(LinkSettings.KEY, "optional");
+        restartAll(LinkSettings.KEY, "required");
 
         final List<String> acknowledged = traffic.stop();
         new StoreMembers(harness).awaitDrained();
         assertEquals(acknowledged, Files.readAllLines(notes).stream().sorted().toList());
     }
 
-    private void restartAll(final String mode) throws IOException {
+    private void restartAll(final String key, final String mode) throws IOException {
         for (final List<LocalProcess> kind :
                 List.of(
                         cluster.nodes(),
@@ -97,9 +101,9 @@ class TurningOnTlsTest {
                         cluster.workers(),
                         cluster.frontEnds().processes())) {
             for (final LocalProcess process : kind) {
-                TlsFiles.set(process, TlsSettings.KEY, mode);
+                TlsFiles.set(process, key, mode);
                 restart(process);
-                traffic.assertFlows(process.name() + " with " + mode);
+                traffic.assertFlows(process.name() + " with " + key + '=' + mode);
                 if (process == kind.get(0)) {
                     assertDeploys();
                 }
