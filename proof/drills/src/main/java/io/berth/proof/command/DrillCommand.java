@@ -143,6 +143,12 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
             description = "Run each sandbox as a Python process; meant for the worker drills.")
     private boolean processes;
 
+    @Option(
+            names = "--links",
+            description =
+                    "Require TLS and links, as an installed cluster does, and skip the drills that need UDP (default: UDP).")
+    private boolean links;
+
     @Mixin private BookingOptions bookings;
 
     @Override
@@ -165,7 +171,10 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
                 "--sessions are 1 to 950 each");
         final List<Drill> drills =
                 (names.contains(ALL) ? Drills.ALL : names.stream().map(Drills::named).toList())
-                        .stream().map(this::withOptions).toList();
+                        .stream()
+                                .map(this::withOptions)
+                                .map(drill -> links ? Drills.withLinks(drill) : drill)
+                                .toList();
         final List<DrillReport> reports = runAll(drills);
         print(reports);
         writeJson(report(reports));
@@ -267,6 +276,7 @@ public final class DrillCommand extends ReportingCommand implements ProofCommand
         map.put("perSandbox", perSandbox);
         map.put("transfers", transfers);
         map.put("processes", processes);
+        map.put("links", links);
         map.put("drills", reports.stream().map(DrillReport::toMap).toList());
         return map;
     }

@@ -54,6 +54,12 @@ final class SoakClusterOptions {
     private String failoverProfile;
 
     @Option(
+            names = "--links",
+            description =
+                    "With --start: require TLS and links, as an installed cluster does (default: UDP).")
+    private boolean links;
+
+    @Option(
             names = "--node-property",
             hidden = true,
             paramLabel = "KEY=VALUE",
@@ -120,10 +126,18 @@ final class SoakClusterOptions {
         return start;
     }
 
+    boolean hasLinks() {
+        return links;
+    }
+
     /** Rejects invalid combinations of options. */
     void check(final boolean isLocal) {
         Checks.check(failoverEvery.isZero() || start, "--failover-every needs --start");
         Checks.check(keep == null || start, "--keep needs --start");
+        Checks.check(!links || start, "--links needs --start");
+        Checks.check(
+                !links || !"low-latency".equals(profile),
+                "the profile low-latency uses only UDP: omit --links or --profile");
         Checks.check(
                 start || isLocal || snapshotEvery.isZero() && !noCollections,
                 "--snapshot-every and --no-gc need a local cluster, not --ingress");

@@ -256,6 +256,7 @@ public final class SoakCommand extends ReportingCommand implements ProofCommand 
 
     private SoakResult onOwn(final SoakSettings settings) {
         final SoakTool tool = new SoakTool(settings, null, output.progress());
+        tool.links(cluster.hasLinks());
         try (Cleanup cleanup = new Cleanup("berth-end-soak", tool::close)) {
             return tool.runOnOwn(cluster.context(), connection.timeout());
         }

@@ -14,6 +14,8 @@ import io.berth.proof.partition.PartitionDrill;
 import io.berth.proof.partition.StrandedWorkerDrill;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The catalogue of all drills. */
@@ -62,7 +64,34 @@ public final class Drills {
 
     private static final String CASES = "partition:";
 
+    /** Why a drill cannot run with links, by its name. */
+    private static final Map<String, String> ONLY_UDP =
+            Map.of(
+                    "loss",
+                    "it drops datagrams in Aeron's UDP endpoints",
+                    "sessions",
+                    "its sessions share a media driver",
+                    "deaf-client",
+                    "its deaf client has a bare media driver",
+                    FleetDrill.NAME,
+                    "its workers share media drivers");
+
     private Drills() {}
+
+    /** Returns a variant of the drill whose cluster requires TLS and links. */
+    public static Drill withLinks(final Drill drill) {
+        return new Drill(
+                drill.name(),
+                drill.summary(),
+                () ->
+                        Optional.ofNullable(ONLY_UDP.get(drill.name()))
+                                .map(why -> why + ", so it needs UDP: omit --links")
+                                .or(drill.obstacle()),
+                ctx -> {
+                    ctx.links(true);
+                    drill.body().accept(ctx);
+                });
+    }
 
     /**
      * Returns the named drill. {@code partition:leader-deaf,flapping} selects partition cases.

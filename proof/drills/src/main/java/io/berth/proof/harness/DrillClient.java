@@ -4,6 +4,8 @@ import io.berth.client.transport.ClientDriver;
 import io.berth.config.ConfigurationException;
 import io.berth.proof.harness.DrillClientFile.Counter;
 import io.berth.proof.load.CallRecorder;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverDirectory;
 import io.berth.worker.history.History;
 import io.berth.worker.history.HistoryDirectory;
@@ -79,10 +81,16 @@ public final class DrillClient {
                         DrillClientFile.create(settings.statusFile(), settings.mostCalls())) {
             final CallRecorder recorder = new CallRecorder(history);
             file.set(Counter.SESSIONS, settings.sessions());
-            driver.launch(
-                    ClientDriver.driverContext(settings.ingress(), errorHandler)
-                            .sharedIdleStrategy(idleStrategy()),
-                    0);
+            if (settings.authority() == null) {
+                driver.launch(
+                        ClientDriver.driverContext(settings.ingress(), errorHandler)
+                                .sharedIdleStrategy(idleStrategy()),
+                        0);
+            } else {
+                ClusterTls.use(
+                        settings.ingress(),
+                        new TlsSettings(TlsSettings.Mode.REQUIRED, settings.authority()));
+            }
             for (int thread = 0; thread < settings.threads(); thread++) {
                 threads.add(new DrillClientThread(settings, file, thread, recorder, errorHandler));
             }

@@ -37,6 +37,7 @@ public final class DrillClientProcess implements AutoCloseable {
         if (cluster.history().isOn()) {
             set(DrillClientSettings.HISTORY_DIR, cluster.history().directory());
         }
+        LocalLinks.authorityOf(cluster).ifPresent(file -> set(DrillClientSettings.AUTHORITY, file));
         set(DrillClientSettings.TENANT, shape.tenant());
         set(DrillClientSettings.FUNCTION, shape.function());
         set(DrillClientSettings.RATE, shape.ratePerSecond());

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
  * @param slots the number of request slots per session.
  * @param ratePerSecond the total open-loop call rate, spread round-robin over the sessions.
  * @param runNs the run time of each synthetic call.
+ * @param authority the file of the CA of a cluster that requires links, or null for UDP.
  */
 public record DrillClientSettings(
         String ingress,
@@ -35,7 +36,8 @@ public record DrillClientSettings(
         long runNs,
         long deadlineNs,
         boolean bookings,
-        boolean standingBookings) {
+        boolean standingBookings,
+        Path authority) {
     static final String PREFIX = "berth.";
     static final String INGRESS = "berth.cluster.ingress";
     static final String EGRESS_ADDRESS = "berth.client.egress.address";
@@ -53,6 +55,7 @@ public record DrillClientSettings(
     static final String DEADLINE = "berth.drill.deadline";
     static final String BOOKINGS = "berth.drill.bookings";
     static final String STANDING = "berth.drill.standing";
+    static final String AUTHORITY = "berth.drill.ca";
 
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
@@ -84,7 +87,8 @@ public record DrillClientSettings(
                         properties.durationNs(RUN, MS, 0, HOUR),
                         properties.durationNs(DEADLINE, 10_000 * MS, MS, HOUR),
                         Boolean.parseBoolean(properties.text(BOOKINGS, "true")),
-                        Boolean.parseBoolean(properties.text(STANDING, "false")));
+                        Boolean.parseBoolean(properties.text(STANDING, "false")),
+                        properties.path(AUTHORITY));
         properties.refuseUnknown(PREFIX);
         return settings;
     }

@@ -35,7 +35,10 @@ final class DrillClientThread implements LoadTarget, Runnable {
     private final DrillClientSettings settings;
     private final DrillClientFile file;
     private final int first;
+
+    /** Null with links, which a shared media driver cannot use: each session then has its own. */
     private final ClientDriver driver;
+
     private final List<ClientLoadTarget> sessions = new ArrayList<>();
     private final LoadGenerator generator;
     private final long[] counted = new long[Counter.values().length];
@@ -57,8 +60,13 @@ final class DrillClientThread implements LoadTarget, Runnable {
         this.file = file;
         this.first = first;
         driver =
-                ClientDriver.launch(
-                        settings.aeronDir().toString(), settings.ingress(), false, errorHandler);
+                settings.authority() != null
+                        ? null
+                        : ClientDriver.launch(
+                                settings.aeronDir().toString(),
+                                settings.ingress(),
+                                false,
+                                errorHandler);
         final ClientSettings ofSession =
                 ClientSettings.defaults()
                         .withSlots(settings.slots(), 4 * settings.slots())
@@ -66,8 +74,7 @@ final class DrillClientThread implements LoadTarget, Runnable {
         for (int session = first; session < settings.sessions(); session += settings.threads()) {
             final ClientLoadTarget target =
                     new ClientLoadTarget(
-                            new InvokeClientContext()
-                                    .aeron(driver.aeron())
+                            newContext()
                                     .ingressEndpoints(settings.ingress())
                                     .egressAddress(settings.egressAddress())
                                     .settings(ofSession)
@@ -81,6 +88,11 @@ final class DrillClientThread implements LoadTarget, Runnable {
         size = file.rows() / settings.sessions() * sessions.size();
         idleNs = Math.min(MAX_IDLE_NS, Math.max(IDLE_NS, IDLE_OF_A_SESSION_NS * sessions.size()));
         generator = new LoadGenerator(new Share(), this);
+    }
+
+    private InvokeClientContext newContext() {
+        final InvokeClientContext context = new InvokeClientContext();
+        return driver == null ? context.runsDriver(true) : context.aeron(driver.aeron());
     }
 
     /** This thread's part of the process's call schedule. */

@@ -22,6 +22,8 @@ import io.berth.ops.local.NodeView;
 import io.berth.ops.local.Signal;
 import io.berth.ops.local.Supervisor;
 import io.berth.proof.load.ClientLoadTarget;
+import io.berth.tls.ClusterTls;
+import io.berth.tls.TlsSettings;
 import io.berth.worker.history.ProcessKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +66,7 @@ public class Harness implements AutoCloseable {
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Object closing = new Object();
     private boolean hasStarted;
-    private boolean hasLinks;
+    private Consumer<LocalCluster> security;
     private AdminSession operator;
     private Supervisor supervisor;
     private volatile LocalCluster cluster;
@@ -108,7 +110,12 @@ public class Harness implements AutoCloseable {
 
     /** Chooses whether the cluster will require TLS and links, as an installed one does. */
     public final void links(final boolean areRequired) {
-        hasLinks = areRequired;
+        security = areRequired ? LocalLinks::require : null;
+    }
+
+    /** Makes the cluster require TLS for control requests, and keep UDP for everything else. */
+    public final void onlyTls() {
+        security = LocalLinks::requireOnlyTls;
     }
 
     /** Starts a cluster and waits until it is ready. Call only once; replaces a shared cluster. */
@@ -123,8 +130,10 @@ public class Harness implements AutoCloseable {
         }
         hasStarted = true;
         cluster = own(LocalCluster.create(context));
-        if (hasLinks) {
-            LocalLinks.require(cluster);
+        if (security != null) {
+            security.accept(cluster);
+            // A later cluster of this process may get the same ports.
+            own(() -> ClusterTls.use(cluster.ingress(), TlsSettings.OFF));
         }
         new ClusterStarter(cluster, steps).warmUpFor(warmUp).start();
         return cluster;
