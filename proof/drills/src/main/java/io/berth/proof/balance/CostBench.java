@@ -148,7 +148,8 @@ public final class CostBench implements AutoCloseable {
                 name, new Server(Testbed.verified(build.urlOf(FUNCTION)), () -> timesOf(cluster)));
     }
 
-    private static ThreadTimes timesOf(final LocalCluster cluster) {
+    /** Reads the times of each kind of process: node, worker, front-end and sandboxes. */
+    public static ThreadTimes timesOf(final LocalCluster cluster) {
         final ThreadTimes times = new ThreadTimes();
         final Set<ProcessHandle> counted = new HashSet<>();
         // A front end in a worker's process counts as part of that worker.

@@ -17,16 +17,16 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /** Calls {@link EchoScript}s at random times, without waiting for responses. */
-final class OpenLoopCallers {
+public final class OpenLoopCallers {
     private static final long SLOW_NS = 50_000_000L;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
-    private final Testbed bed;
+    private final Harness bed;
     private final int connections;
     private final int payloadBytes;
     private long slowCalls;
 
-    OpenLoopCallers(final Testbed bed, final int connections, final int payloadBytes) {
+    public OpenLoopCallers(final Harness bed, final int connections, final int payloadBytes) {
         this.bed = bed;
         this.connections = connections;
         this.payloadBytes = payloadBytes;
@@ -38,7 +38,7 @@ final class OpenLoopCallers {
     }
 
     /** Runs one turn, and the disturbance after a fifth of it. */
-    Turn offer(
+    public Turn offer(
             final URI url,
             final List<String> functions,
             final double rate,

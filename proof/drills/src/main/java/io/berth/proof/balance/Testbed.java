@@ -54,7 +54,7 @@ final class Testbed extends Harness {
                     Long.parseLong(host.run(host.program("python3"), "-c", Scripts.CALIBRATION));
         }
         if (layout.hosting() == Part.Hosting.TWO_HOSTS) {
-            places = workerIn(own(NetworkNamespaces.create(List.of(WORKER))));
+            places = own(NetworkNamespaces.create(List.of(WORKER))).placesOf("");
         }
         start(
                 newCluster()
@@ -68,20 +68,6 @@ final class Testbed extends Harness {
         for (int worker = 0; layout.isPinned() && worker < layout.workers(); worker++) {
             pin(worker);
         }
-    }
-
-    private static ProcessPlaces workerIn(final NetworkNamespaces network) {
-        return new ProcessPlaces() {
-            @Override
-            public String host(final String process) {
-                return network.host(WORKER.equals(process) ? WORKER : NetworkNamespaces.OUTSIDE);
-            }
-
-            @Override
-            public List<String> launcher(final String process) {
-                return WORKER.equals(process) ? network.launcher(WORKER) : List.of();
-            }
-        };
     }
 
     /** Returns the address of the first worker's host. */

@@ -72,6 +72,7 @@ import picocli.CommandLine.Option;
     BenchRoutesCommand.class,
     BenchServersCommand.class,
     BenchCostCommand.class,
+    BenchLinksCommand.class,
     BenchTracingCommand.class,
     BenchEventsCommand.class,
     BenchBalanceCommand.class,

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -46,6 +47,12 @@ public final class FailoverBench extends Harness {
     private final List<FailoverRound> rounds = new ArrayList<>();
     private long calmGapNs;
 
+    // Set by begin.
+    private BackgroundLoad ownLoad;
+    private SandboxCount sandboxes;
+    private ElectionTimer watch;
+    private IntFunction<FailoverRound> ownRound;
+
     public FailoverBench(final FailoverSettings settings, final ProgressLine progress) {
         super(progress::event);
         this.settings = settings;
@@ -54,6 +61,22 @@ public final class FailoverBench extends Harness {
 
     /** Measures a new local cluster. */
     public FailoverReport run() {
+        try {
+            begin(context -> {}, target -> {});
+            runRounds(ownRound);
+            stayCalm(ownLoad, watch::terms, this::failIfBroken);
+            return finish();
+        } finally {
+            progress.clear();
+        }
+    }
+
+    /**
+     * Starts a new local cluster and its load, after letting the caller change both. A comparison
+     * of clusters then calls {@link #nextRound} in turns, and {@link #finish}.
+     */
+    public void begin(
+            final Consumer<LocalClusterContext> layout, final Consumer<ClientLoadTarget> client) {
         final LocalClusterContext context =
                 newCluster()
                         .nodes(3)
@@ -65,44 +88,64 @@ public final class FailoverBench extends Harness {
                         .records(settings.calm().compareTo(LONGEST_RECORDED) <= 0)
                         .failoverProfile(settings.failoverProfile());
         settings.nodeProperties().forEach(context::nodeProperty);
+        layout.accept(context);
         start(context);
         supervise();
         setTenant(TENANT, CONCURRENCY);
         functions().forEach(this::createFunction);
-        final BackgroundLoad load = startLoad(connect(DEADLINE, TENANT, List.of()));
-        load.awaitFlowing(WARM_UP, LIMIT);
-        final SandboxCount sandboxes = SandboxCount.of(cluster());
-        try (ElectionTimer watch = new ElectionTimer(cluster()).start()) {
-            final long explained =
-                    runRounds(
-                            settings.means() == FailoverSettings.Means.SIGNAL
-                                    ? new FailoverRounds(settings, this, load, gap, watch)::round
-                                    : new PlannedRounds(settings, this, cluster(), load, gap)
-                                            ::round);
-            stayCalm(
-                    load,
-                    watch::terms,
-                    () -> cluster().failIfEnded(cluster().processes().toList()));
-            final int open = load.stop();
-            final Soundness end = judge(awaitQuiet(SETTLE_LIMIT));
-            return new FailoverReport(
-                    settings,
-                    List.copyOf(rounds),
-                    tally,
-                    open,
-                    new Soundness(
-                            end.doubleGranted(),
-                            end.digestsEqual()
-                                    && rounds.stream().allMatch(FailoverRound::digestsEqual),
-                            end.history()),
-                    sandboxes.gone(),
-                    watch.terms() - explained,
-                    TimeUnit.NANOSECONDS.toMillis(calmGapNs),
-                    series,
-                    true);
-        } finally {
-            progress.clear();
-        }
+        final ClientLoadTarget target = connect(DEADLINE, TENANT, List.of());
+        client.accept(target);
+        ownLoad = startLoad(target);
+        ownLoad.awaitFlowing(WARM_UP, LIMIT);
+        sandboxes = SandboxCount.of(cluster());
+        watch = own(new ElectionTimer(cluster()).start());
+        ownRound =
+                settings.means() == FailoverSettings.Means.SIGNAL
+                        ? new FailoverRounds(settings, this, ownLoad, gap, watch)::round
+                        : new PlannedRounds(settings, this, cluster(), ownLoad, gap)::round;
+    }
+
+    /** Takes a node away once. */
+    public FailoverRound nextRound() {
+        return runRound(ownRound);
+    }
+
+    /** Returns how many leaders have been elected since {@link #begin}. */
+    public long elections() {
+        return watch.terms();
+    }
+
+    /**
+     * Returns the longest gap between two {@link System#nanoTime()} values after the last round.
+     */
+    public long longestGapMs(final long fromNs, final long toNs) {
+        return TimeUnit.NANOSECONDS.toMillis(gap.longestNs(fromNs, toNs));
+    }
+
+    /** Throws if the load has broken off, or a process has exited. */
+    public void failIfBroken() {
+        ownLoad.failIfBroken();
+        cluster().failIfEnded(cluster().processes().toList());
+    }
+
+    /** Stops the load, and checks the cluster. */
+    public FailoverReport finish() {
+        final int open = ownLoad.stop();
+        final Soundness end = judge(awaitQuiet(SETTLE_LIMIT));
+        return new FailoverReport(
+                settings,
+                List.copyOf(rounds),
+                tally,
+                open,
+                new Soundness(
+                        end.doubleGranted(),
+                        end.digestsEqual() && rounds.stream().allMatch(FailoverRound::digestsEqual),
+                        end.history()),
+                sandboxes.gone(),
+                watch.terms() - causedElections(),
+                TimeUnit.NANOSECONDS.toMillis(calmGapNs),
+                series,
+                true);
     }
 
     /**
@@ -124,7 +167,7 @@ public final class FailoverBench extends Harness {
             load.awaitFlowing(WARM_UP, LIMIT);
             final long firstTerm = running.newestTerm();
             final PlannedRounds planned = new PlannedRounds(settings, this, running, load, gap);
-            final long explained = runRounds(planned::round);
+            runRounds(planned::round);
             stayCalm(load, running::newestTerm, () -> {});
             final int open = load.stop();
             final boolean areEqual =
@@ -136,7 +179,7 @@ public final class FailoverBench extends Harness {
                     open,
                     new Soundness(0, areEqual, null),
                     0,
-                    running.newestTerm() - firstTerm - explained,
+                    running.newestTerm() - firstTerm - causedElections(),
                     TimeUnit.NANOSECONDS.toMillis(calmGapNs),
                     series,
                     false);
@@ -178,16 +221,26 @@ public final class FailoverBench extends Harness {
                                 .andThen(series)));
     }
 
-    /** Runs the rounds, and returns the number of elections that the injected faults caused. */
-    private long runRounds(final IntFunction<FailoverRound> round) {
-        for (int i = 1; i <= settings.strikes(); i++) {
-            rounds.add(round.apply(i));
-            // Snapshots limit how much log a restarted node must replay.
-            if (settings.snapshotEvery() > 0 && i % settings.snapshotEvery() == 0) {
-                step("round %d: took a snapshot in %d ms", i, takeSnapshot());
-            }
-            gap.forgetBefore(System.nanoTime() - GAP_OF_CALM_NS);
+    private void runRounds(final IntFunction<FailoverRound> round) {
+        while (rounds.size() < settings.strikes()) {
+            runRound(round);
         }
+    }
+
+    private FailoverRound runRound(final IntFunction<FailoverRound> round) {
+        final int number = rounds.size() + 1;
+        final FailoverRound result = round.apply(number);
+        rounds.add(result);
+        // Snapshots limit how much log a restarted node must replay.
+        if (settings.snapshotEvery() > 0 && number % settings.snapshotEvery() == 0) {
+            step("round %d: took a snapshot in %d ms", number, takeSnapshot());
+        }
+        gap.forgetBefore(System.nanoTime() - GAP_OF_CALM_NS);
+        return result;
+    }
+
+    /** Returns the number of elections that the injected faults caused. */
+    private long causedElections() {
         return rounds.stream().filter(FailoverRound::hasElection).count();
     }
 

@@ -55,7 +55,7 @@ public enum EchoScript {
     }
 
     /** Returns a payload that no other call has, padded to at least {@code bytes}. */
-    static String payload(final int index, final long runNs, final int bytes) {
+    public static String payload(final int index, final long runNs, final int bytes) {
         final String start = "\"" + runNs + ':' + index;
         return start + "x".repeat(Math.max(0, bytes - start.length() - 1)) + '"';
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /**
  * A private test network on one machine: a network namespace for each "place" (a simulated host),
@@ -70,6 +71,16 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
         }
     }
 
+    /**
+     * Like {@link #create}, after removing what killed runs have left, with a line for each part.
+     */
+    public static NetworkNamespaces createAfterCleanUp(
+            final List<String> places, final Consumer<String> steps) {
+        Leftovers.remove()
+                .forEach(left -> steps.accept("removed a leftover of an earlier run: " + left));
+        return create(places);
+    }
+
     private void build() {
         final StringBuilder batch = new StringBuilder();
         batch.append("link add ").append(run.bridge()).append(" type bridge\n");
@@ -117,12 +128,33 @@ public final class NetworkNamespaces implements ProcessPlaces, AutoCloseable {
                 namespace(place));
     }
 
-    /** Runs a command in a place's namespace. Throws {@link Failure} if the command fails. */
-    void runAt(final String place, final String... command) {
+    /**
+     * Returns the hosts of one of several clusters. A process runs in the place that has its name
+     * after this prefix, or else {@link #OUTSIDE}.
+     */
+    public ProcessPlaces placesOf(final String prefix) {
+        return new ProcessPlaces() {
+            @Override
+            public String host(final String process) {
+                return NetworkNamespaces.this.host(
+                        places.containsKey(prefix + process) ? prefix + process : OUTSIDE);
+            }
+
+            @Override
+            public List<String> launcher(final String process) {
+                return places.containsKey(prefix + process)
+                        ? NetworkNamespaces.this.launcher(prefix + process)
+                        : List.of();
+            }
+        };
+    }
+
+    /** Runs a command in a place's namespace and returns its output, or throws {@link Failure}. */
+    String runAt(final String place, final String... command) {
         final List<String> words =
                 new ArrayList<>(OUTSIDE.equals(place) ? List.of() : launcher(place));
         words.addAll(List.of(command));
-        SystemCommand.mustRun(words);
+        return SystemCommand.mustRun(words);
     }
 
     /** The interface through which a place reaches the others. */

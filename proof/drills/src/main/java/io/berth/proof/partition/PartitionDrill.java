@@ -115,9 +115,7 @@ public final class PartitionDrill {
 
     /** Creates the namespaces, which are removed at the end of the drill. */
     static NetworkNamespaces newNetwork(final DrillContext ctx) {
-        Leftovers.remove()
-                .forEach(left -> ctx.step("removed a leftover of an earlier run: " + left));
-        return ctx.own(NetworkNamespaces.create(places(ctx)));
+        return ctx.own(NetworkNamespaces.createAfterCleanUp(places(ctx), ctx::step));
     }
 
     /** Returns the process names. Each process gets its own network namespace. */
