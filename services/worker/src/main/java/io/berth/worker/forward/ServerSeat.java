@@ -179,7 +179,7 @@ final class ServerSeat implements ActiveSandbox {
                         connection = opened.getNow();
                         onOpen.accept(connection);
                     } else if (attempt == attempts) {
-                        onFailure.accept("cannot connect: " + Dialer.explain(opened.cause()));
+                        onFailure.accept("cannot connect: " + ServerDialer.explain(opened.cause()));
                     } else if (opened.isSuccess()) {
                         opened.getNow().close();
                     }

@@ -17,7 +17,7 @@ final class Upstream {
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(1);
 
     final Forwarder.Timings timings;
-    final Dialer dialer;
+    final ServerDialer dialer;
     final RequestWriter requests;
 
     private final ServerAddress address;
@@ -40,7 +40,7 @@ final class Upstream {
         this.address = address;
         this.timings = timings;
         this.onUnused = onUnused;
-        dialer = new Dialer(address.uri(), loop, timings.checkTimeoutNs());
+        dialer = new ServerDialer(address.uri(), loop, timings.checkTimeoutNs());
         requests = new RequestWriter(address);
         final long tickNs = Math.min(timings.idleNs(), timings.checkIntervalNs()) / 2;
         timer = loop.scheduleWithFixedDelay(this::tick, tickNs, tickNs, TimeUnit.NANOSECONDS);

@@ -162,7 +162,8 @@ class ForwarderTest {
 
         assertTrue(problem.contains("cannot connect: Connection refused"), problem);
         assertTrue(
-                Dialer.explain(new NotSslRecordException("485454502f")).endsWith("with http://"));
+                ServerDialer.explain(new NotSslRecordException("485454502f"))
+                        .endsWith("with http://"));
     }
 
     @Test

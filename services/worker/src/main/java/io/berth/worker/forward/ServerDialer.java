@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Opens connections to one server. It resolves the name on another thread, because that blocks. */
-final class Dialer {
+final class ServerDialer {
     private static final Executor RESOLVER =
             Executors.newCachedThreadPool(BackgroundThread.daemons("berth-resolver"));
 
@@ -51,7 +51,7 @@ final class Dialer {
 
     private long resolvedNs;
 
-    Dialer(final URI uri, final EventLoop loop, final long timeoutNs) {
+    ServerDialer(final URI uri, final EventLoop loop, final long timeoutNs) {
         this.loop = loop;
         this.timeoutNs = timeoutNs;
         host = uri.getHost().replaceAll("[\\[\\]]", "");
