@@ -1,4 +1,5 @@
 # Scrapes one cluster. The alert rules and dashboards depend on the job names and the label "cell".
+# With berth.metrics.tls, copy the cluster's ca.crt to /etc/prometheus/berth-ca.crt, and uncomment the two lines of each job.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -8,20 +9,28 @@ rule_files:
 
 scrape_configs:
   - job_name: berth-node
+    #scheme: https
+    #tls_config: {ca_file: /etc/prometheus/berth-ca.crt, server_name: berth.invalid}
     static_configs:
       - targets: [10.0.0.1:20111, 10.0.0.2:20111, 10.0.0.3:20111]
         labels: {cell: prod}
   - job_name: berth-worker
+    #scheme: https
+    #tls_config: {ca_file: /etc/prometheus/berth-ca.crt, server_name: berth.invalid}
     static_configs:
       - targets: [10.0.0.4:20210]
         labels: {cell: prod}
   # Remove this job if the cluster has no event store.
   - job_name: berth-events
+    #scheme: https
+    #tls_config: {ca_file: /etc/prometheus/berth-ca.crt, server_name: berth.invalid}
     static_configs:
       - targets: [10.0.0.1:20151, 10.0.0.2:20151, 10.0.0.3:20151]
         labels: {cell: prod}
   # Each target is a front end's berth.front.metrics.address. Remove this job if the cluster has no front end.
   - job_name: berth-front-end
+    #scheme: https
+    #tls_config: {ca_file: /etc/prometheus/berth-ca.crt, server_name: berth.invalid}
     static_configs:
       - targets: [10.0.0.5:20112]
         labels: {cell: prod}

@@ -154,8 +154,10 @@ public final class NodeLauncher {
                 NodeLocks locks = NodeLocks.acquire(configuration, line -> log(err, line));
                 MetricsServer ignored =
                         MetricsServer.start(
-                                configuration.httpAddress(),
+                                configuration.metrics(),
                                 member,
+                                configuration.access()::issueOwn,
+                                line -> log(err, line),
                                 NodeStartException::badEnvironment)) {
             StartChecks.sharedMemory(configuration);
             StartChecks.ports(configuration);

@@ -7,12 +7,11 @@ import io.berth.config.JdkAccess;
 import io.berth.config.ProcessProperties;
 import io.berth.config.ResponsePorts;
 import io.berth.control.ControlChannel;
-import io.berth.metrics.HttpAddress;
+import io.berth.metrics.MetricsSettings;
 import io.berth.placement.state.ClusterSettings;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;
 import io.berth.wire.KeyFile;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -28,7 +27,6 @@ import java.util.function.Supplier;
  * @param electionLimitNs how long an election may stall before the node exits.
  * @param pausesNs for benchmarks: a cluster-wide pause that all timeouts must tolerate.
  * @param codeBytes the disk quota for function code.
- * @param httpAddress the metrics address, or null to disable metrics.
  * @param skips the log entries to skip (rule 32).
  * @param minSharedMemory the free shared memory required at start, or negative to compute it.
  */
@@ -56,7 +54,7 @@ public record NodeConfiguration(
         long scrubIntervalNs,
         BackupSettings backup,
         RestartMode restart,
-        InetSocketAddress httpAddress,
+        MetricsSettings metrics,
         ResponsePorts responsePorts,
         List<EntrySkip> skips,
         ClusterSettings cell) {
@@ -154,7 +152,7 @@ public record NodeConfiguration(
                         scrubIntervalNs(properties),
                         backup,
                         RestartMode.read(properties),
-                        HttpAddress.read(properties),
+                        MetricsSettings.read(properties),
                         ResponsePorts.read(properties),
                         SkipProperty.parse(properties.text(SkipProperty.KEY)),
                         ClusterConfiguration.read(properties, new SecureRandom()));

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Obtains and renews the certificate of a control port in the background. Thread-safe. */
+/** Obtains and renews the certificate of a port in the background. Thread-safe. */
 public final class CertificateKeeper implements AutoCloseable {
     private static final long PERIOD_MS = 1_000;
 
@@ -20,11 +20,22 @@ public final class CertificateKeeper implements AutoCloseable {
         IssuedCertificate next() throws IOException;
     }
 
-    /** Starts the thread. {@code first} is null if there is no certificate yet. */
+    /**
+     * Starts the thread for a control port. {@code first} is null if there is no certificate yet.
+     */
     public CertificateKeeper(
             final IssuedCertificate first, final Source source, final Consumer<String> log) {
+        this("the control port", first, source, log);
+    }
+
+    /** {@code subject} tells in the log what the certificate is for. */
+    public CertificateKeeper(
+            final String subject,
+            final IssuedCertificate first,
+            final Source source,
+            final Consumer<String> log) {
         this.source = source;
-        this.log = new RenewalLog("the control port", log);
+        this.log = new RenewalLog(subject, log);
         current = first;
         if (first != null) {
             this.log.onIssued(first);

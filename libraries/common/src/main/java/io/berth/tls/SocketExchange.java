@@ -36,6 +36,10 @@ final class SocketExchange extends HttpExchange {
     private final Headers responseHeaders = new Headers();
     private final String method;
     private final URI uri;
+
+    /** A client of HTTP/1.0, such as a probe, may read until the connection closes. */
+    private final boolean isLast;
+
     private final InputStream requestBody = new RequestBody();
 
     /** The buffer keeps small writes from becoming a chunk each. */
@@ -62,6 +66,7 @@ final class SocketExchange extends HttpExchange {
         final Matcher request = REQUEST_LINE.matcher(readLine());
         require(request.matches());
         method = request.group(1);
+        isLast = request.group().endsWith("1.0");
         int headers = 0;
         for (String line = readLine(); !line.isEmpty(); line = readLine()) {
             final Matcher header = HEADER.matcher(line);
@@ -118,7 +123,9 @@ final class SocketExchange extends HttpExchange {
     boolean finish() throws IOException {
         close();
         requestBody.skip(unread);
-        return isComplete && !"close".equalsIgnoreCase(requestHeaders.getFirst("Connection"));
+        return isComplete
+                && !isLast
+                && !"close".equalsIgnoreCase(requestHeaders.getFirst("Connection"));
     }
 
     @Override

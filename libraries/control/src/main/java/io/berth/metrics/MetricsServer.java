@@ -3,13 +3,21 @@ package io.berth.metrics;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.berth.concurrent.BackgroundThread;
+import io.berth.tls.CertificateKeeper;
+import io.berth.tls.IssuedCertificate;
+import io.berth.tls.TlsServer;
+import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.agrona.CloseHelper;
 
 /**
  * Serves {@code /metrics}, {@code /live} and {@code /ready} on dedicated threads. The Prometheus
@@ -17,51 +25,75 @@ import java.util.function.Function;
  */
 public final class MetricsServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
+    private static final long IDLE_THREAD_S = 60;
 
-    private final HttpServer server;
     private final ExecutorService threads =
-            Executors.newCachedThreadPool(BackgroundThread.daemons("berth-http"));
+            new ThreadPoolExecutor(
+                    0,
+                    HttpServers.MAX_CONNECTIONS,
+                    IDLE_THREAD_S,
+                    TimeUnit.SECONDS,
+                    new SynchronousQueue<>(),
+                    BackgroundThread.daemons("berth-http"));
     private final Monitored process;
+    private final boolean requiresTls;
+    private final AutoCloseable server;
+    private final int port;
 
-    private MetricsServer(final HttpServer server, final Monitored process) {
-        this.server = server;
+    /** Null without TLS, and until the port is bound. */
+    private volatile CertificateKeeper keeper;
+
+    private MetricsServer(
+            final MetricsSettings settings,
+            final Monitored process,
+            final CertificateKeeper.Source certificates,
+            final Consumer<String> log)
+            throws IOException {
         this.process = process;
-        server.setExecutor(threads);
-        HttpServers.serve(server, this::answer);
-        server.start();
+        requiresTls = settings.requiresTls();
+        final InetSocketAddress address =
+                new InetSocketAddress(
+                        settings.address().getHostString(), settings.address().getPort());
+        if (settings.tls() == TlsSettings.Mode.OFF) {
+            final HttpServer plain = HttpServers.bind(address);
+            plain.setExecutor(threads);
+            HttpServers.serve(plain, this::answer);
+            plain.start();
+            server = () -> plain.stop(0);
+            port = plain.getAddress().getPort();
+        } else {
+            final TlsServer shared =
+                    new TlsServer(address, false, this::certificate, this::answer, threads);
+            server = shared;
+            port = shared.port();
+            keeper = new CertificateKeeper("its metrics", null, certificates, log);
+        }
     }
 
     /**
-     * Starts a server, or returns null if the address is null.
+     * Starts a server, or returns null if the settings have no address. It does not wait for its
+     * first certificate, because probes must work while the nodes are down.
      *
+     * @param certificates is used only with TLS, and on another thread.
      * @param failure creates the exception to throw, from a message, if binding fails.
      */
     public static MetricsServer start(
-            final InetSocketAddress address,
+            final MetricsSettings settings,
             final Monitored process,
+            final CertificateKeeper.Source certificates,
+            final Consumer<String> log,
             final Function<String, RuntimeException> failure) {
-        return start(HttpAddress.KEY, address, process, failure);
-    }
-
-    /** Starts a server whose address comes from another setting than {@link HttpAddress#KEY}. */
-    public static MetricsServer start(
-            final String key,
-            final InetSocketAddress address,
-            final Monitored process,
-            final Function<String, RuntimeException> failure) {
+        final InetSocketAddress address = settings.address();
         if (address == null) {
             return null;
         }
         try {
-            return new MetricsServer(
-                    HttpServers.bind(
-                            new InetSocketAddress(address.getHostString(), address.getPort())),
-                    process);
+            return new MetricsServer(settings, process, certificates, log);
         } catch (final IOException problem) {
             throw failure.apply(
                     "%s=%s:%s can't be used (%s): give an address of this host and a free TCP port"
                             .formatted(
-                                    key,
+                                    settings.key(),
                                     address.getHostString(),
                                     address.getPort(),
                                     problem.getMessage()));
@@ -69,7 +101,11 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     public int port() {
-        return server.getAddress().getPort();
+        return port;
+    }
+
+    private IssuedCertificate certificate() {
+        return keeper == null ? null : keeper.current();
     }
 
     private void answer(final HttpExchange exchange) throws IOException {
@@ -80,7 +116,7 @@ public final class MetricsServer implements AutoCloseable {
                 return;
             }
             switch (exchange.getRequestURI().getPath()) {
-                case "/metrics" -> send(exchange, 200, Samples.CONTENT_TYPE, scrape(process));
+                case "/metrics" -> sendMetrics(exchange);
                 case "/live" -> judge(exchange, "live", process.whyNotLive());
                 case "/ready" -> judge(exchange, "ready", process.whyNotReady());
                 default ->
@@ -89,6 +125,22 @@ public final class MetricsServer implements AutoCloseable {
                                 404,
                                 "not found; the paths here are /metrics, /live and /ready");
             }
+        }
+    }
+
+    private void sendMetrics(final HttpExchange exchange) throws IOException {
+        if (!requiresTls || TlsServer.isEncrypted(exchange)) {
+            send(exchange, 200, Samples.CONTENT_TYPE, scrape(process));
+        } else if (certificate() == null) {
+            say(
+                    exchange,
+                    TlsServer.UPGRADE_REQUIRED,
+                    "/metrics requires TLS, but this process has no certificate yet: its log says why");
+        } else {
+            say(
+                    exchange,
+                    TlsServer.UPGRADE_REQUIRED,
+                    "/metrics requires TLS: use https with the cluster's ca.crt and the server name berth.invalid");
         }
     }
 
@@ -148,7 +200,7 @@ public final class MetricsServer implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
+        CloseHelper.quietCloseAll(server, keeper);
         threads.shutdownNow();
     }
 }

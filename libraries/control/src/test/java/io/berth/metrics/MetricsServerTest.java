@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.berth.config.ConfigurationException;
 import io.berth.config.ProcessProperties;
 import io.berth.testing.Http;
+import io.berth.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -25,7 +26,14 @@ class MetricsServerTest implements Monitored {
 
     private MetricsServer start(final int port) {
         return MetricsServer.start(
-                new InetSocketAddress("127.0.0.1", port), this, IllegalStateException::new);
+                new MetricsSettings(
+                        HttpAddress.KEY,
+                        new InetSocketAddress("127.0.0.1", port),
+                        TlsSettings.Mode.OFF),
+                this,
+                null,
+                line -> {},
+                IllegalStateException::new);
     }
 
     @Override
@@ -103,6 +111,20 @@ class MetricsServerTest implements Monitored {
         for (final String wrong : List.of("80", "host", "host:0", "host:65536", "::1:80")) {
             assertThrows(ConfigurationException.class, () -> read(wrong), wrong);
         }
+    }
+
+    @Test
+    void shouldNameTheRemedyIfOnlyTheMetricsHaveTls() {
+        final ProcessProperties properties =
+                new ProcessProperties(
+                        new Properties(),
+                        Map.of("BERTH_METRICS_TLS", "required"),
+                        new Properties());
+
+        assertEquals(
+                "berth.metrics.tls=required needs TLS in the cluster: set berth.tls as docs/operate/encryption.md describes",
+                assertThrows(ConfigurationException.class, () -> MetricsSettings.read(properties))
+                        .getMessage());
     }
 
     private static InetSocketAddress read(final String value) {

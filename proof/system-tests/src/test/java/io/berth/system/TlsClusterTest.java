@@ -37,6 +37,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -71,6 +72,7 @@ class TlsClusterTest {
     private LocalCluster cluster;
     private Berth berth;
     private TlsSettings tls;
+    private final MetricsPorts metrics = new MetricsPorts();
 
     @AfterEach
     void stop() {
@@ -82,7 +84,7 @@ class TlsClusterTest {
 
     @Test
     void shouldIssueRenewAndKeepTheCertificatesOfAllProcesses() throws Exception {
-        Program.requireAll("python3", "node");
+        Program.requireAll("python3", "node", "prometheus");
         assertNoTlsIsLoadedWhileItIsOff();
         restartWithTls();
         assertFrontEndWaitsForItsKey();
@@ -95,6 +97,10 @@ class TlsClusterTest {
 
         final List<X509Certificate> first = certificates();
         assertCommandsFindTheCa();
+        metrics.assertOnlyProbesPassInClearText();
+        Http.get("http://127.0.0.1:" + frontPort() + "/metrics").expect(TlsServer.UPGRADE_REQUIRED);
+        assertHas(get("127.0.0.1", "/metrics"), "berth_front_ready");
+        metrics.assertPrometheusScrapes(directory, tls.authority());
         assertTrue(
                 Await.until(
                         Harness.LIMIT,
@@ -158,12 +164,14 @@ class TlsClusterTest {
         TlsFiles.set(harness.frontEnd(0), "berth.front.tls", "cluster");
         TlsFiles.set(harness.frontEnd(0), "berth.front.domain", "apps.example");
         TlsFiles.set(cluster.worker(0), "berth.worker.endpoint.url", harness.url(0));
+        metrics.requireTls(cluster);
         cluster.frontEnds().start();
         cluster.startWorkers();
-        harness.awaitLog(cluster.worker(0), "waits for a TLS certificate");
+        harness.awaitLog(cluster.worker(0), "waits for a TLS certificate for the control port");
+        assertTrue(cluster.worker(0).whyNotReady().isPresent(), "a command cannot read /ready");
         cluster.startNodes();
         cluster.start(cluster.eventMembers().get(0));
-        harness.awaitLog(cluster.worker(0), "has a TLS certificate");
+        harness.awaitLog(cluster.worker(0), "has a TLS certificate for the control port");
     }
 
     private void assertFrontEndWaitsForItsKey() {
@@ -180,6 +188,7 @@ class TlsClusterTest {
                                             Grant.ALL_TENANTS)));
         }
         cluster.frontEnds().awaitReady();
+        harness.awaitLog(harness.frontEnd(0), "has a TLS certificate for its metrics");
     }
 
     private void assertFunctionsTrustTheFrontEnd() throws IOException {
@@ -226,12 +235,17 @@ class TlsClusterTest {
     }
 
     private List<X509Certificate> certificates() {
-        return List.of(
-                certificate(portOf(cluster.ingress()), "berth.invalid"),
-                certificate(portOf(cluster.eventStore().orElseThrow()), "berth.invalid"),
-                certificate(workerPort(), "berth.invalid"),
-                certificate(frontPort(), "127.0.0.1"),
-                certificate(frontPort(), SITE));
+        return Stream.concat(
+                        metrics.all().stream().map(port -> certificate(port, "berth.invalid")),
+                        Stream.of(
+                                certificate(portOf(cluster.ingress()), "berth.invalid"),
+                                certificate(
+                                        portOf(cluster.eventStore().orElseThrow()),
+                                        "berth.invalid"),
+                                certificate(workerPort(), "berth.invalid"),
+                                certificate(frontPort(), "127.0.0.1"),
+                                certificate(frontPort(), SITE)))
+                .toList();
     }
 
     private X509Certificate certificate(final int port, final String host) {

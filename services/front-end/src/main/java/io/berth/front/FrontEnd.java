@@ -72,6 +72,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -201,17 +202,17 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     private ClusterCertificates certificatesOfCluster() {
+        return new ClusterCertificates(
+                settings.tls(), settings.address(), settings.hosts(), issuer(), log);
+    }
+
+    private ClusterCertificates.Nodes issuer() {
         final AnyNode nodes =
                 new AnyNode(
                         settings.ingress(),
                         new ClusterHandle(settings.ingress(), settings.keyFile())::identity);
-        return new ClusterCertificates(
-                settings.tls(),
-                settings.address(),
-                settings.hosts(),
-                (names, tenant) ->
-                        CertificateRequest.send(nodes, ServerRole.FRONT_END, names, tenant),
-                log);
+        return (names, tenant) ->
+                CertificateRequest.send(nodes, ServerRole.FRONT_END, names, tenant);
     }
 
     private Authenticator gate() {
@@ -292,7 +293,7 @@ public final class FrontEnd implements Monitored, AutoCloseable {
                         settings.hosts())
                 .addTo(routes);
         new LogsRoutes(new ClusterLogs(nodes), control::functionNames).addTo(routes);
-        health.addTo(routes);
+        health.addTo(routes, settings.metrics().requiresTls());
         return routes;
     }
 
@@ -342,18 +343,20 @@ public final class FrontEnd implements Monitored, AutoCloseable {
     }
 
     private void serveMetrics() {
+        final ClusterCertificates.Nodes issuer = issuer();
         metrics =
                 MetricsServer.start(
-                        FrontEndSettings.METRICS_ADDRESS,
-                        settings.metricsAddress(),
+                        settings.metrics(),
                         new OperatorMetrics(this, figures),
+                        () -> issuer.issue(List.of(), ""),
+                        log,
                         ConfigurationException::new);
     }
 
     /** The front end that this one replaces keeps the port of its metrics until it has drained. */
     private void takeOverMetrics() {
         try {
-            if (metrics == null && settings.metricsAddress() != null) {
+            if (metrics == null && settings.metrics().address() != null) {
                 serveMetrics();
             }
         } catch (final ConfigurationException stillInUse) {

@@ -21,6 +21,7 @@ import io.berth.front.tls.FrontTlsSettings;
 import io.berth.front.trace.TraceSettings;
 import io.berth.image.RegistrySettings;
 import io.berth.metrics.HttpAddress;
+import io.berth.metrics.MetricsSettings;
 import io.berth.routes.HostNames;
 import io.berth.wire.Identity;
 import io.netty.util.NetUtil;
@@ -49,7 +50,7 @@ import java.util.stream.Stream;
  * @param tracing which calls are traced, and where their spans go.
  * @param hosts the domains and custom hosts of sites and function URLs.
  * @param tlsDirectory the directory of those hosts' certificates, or null for none.
- * @param metricsAddress where the metrics that name tenants are served, or null for nowhere.
+ * @param metrics the port of the metrics that name tenants.
  * @param jwt the OpenID providers whose keys may be fetched.
  * @param registries the registries from which images may be pulled.
  */
@@ -75,7 +76,7 @@ public record FrontEndSettings(
         boolean pipelining,
         TrustedProxies proxies,
         ResponsePorts responsePorts,
-        InetSocketAddress metricsAddress,
+        MetricsSettings metrics,
         JwtSettings jwt,
         RegistrySettings registries) {
     public static final String INGRESS = "berth.cluster.ingress";
@@ -186,7 +187,7 @@ public record FrontEndSettings(
                                 == Switch.ON,
                         proxies(properties),
                         ResponsePorts.read(properties),
-                        HttpAddress.read(properties, METRICS_ADDRESS),
+                        MetricsSettings.read(properties, METRICS_ADDRESS),
                         JwtSettings.read(properties),
                         RegistrySettings.read(properties));
         // Others use these keys, and reading them makes them known.

@@ -9,6 +9,7 @@ import io.berth.front.lookup.LeaderWatch;
 import io.berth.metrics.MetricsServer;
 import io.berth.metrics.Monitored;
 import io.berth.metrics.Samples;
+import io.berth.tls.TlsServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ final class HealthRoutes {
             "the cluster does not respond: it is unreachable, has no leader, or does not"
                     + " know this front end's key";
 
+    private static final String TEXT = "text/plain; charset=utf-8";
     private static final long CHECKED_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Monitored process;
@@ -40,12 +42,18 @@ final class HealthRoutes {
         previousPassedNs = lastPassedNs;
     }
 
-    void addTo(final Routes routes) {
+    void addTo(final Routes routes, final boolean metricsRequireTls) {
         routes.add("GET", "/live", request -> judge("live", process.whyNotLive()))
                 .open()
                 .allowsPlainText();
         routes.add("GET", "/ready", this::ready).open().allowsPlainText();
-        routes.addWithOwnThread("GET", "/metrics", request -> metrics(process))
+        routes.addWithOwnThread(
+                        "GET",
+                        "/metrics",
+                        request ->
+                                metricsRequireTls && !request.isSecure()
+                                        ? refuseClearText()
+                                        : metrics(process))
                 .open()
                 .allowsPlainText();
     }
@@ -77,10 +85,17 @@ final class HealthRoutes {
     private static CompletableFuture<Response> judge(final String what, final String whyNot) {
         final String line = whyNot == null ? what : "not " + what + ": " + whyNot;
         return CompletableFuture.completedFuture(
-                Response.of(
-                        whyNot == null ? 200 : 503,
-                        "text/plain; charset=utf-8",
-                        (line + '\n').getBytes(UTF_8)));
+                Response.of(whyNot == null ? 200 : 503, TEXT, (line + '\n').getBytes(UTF_8)));
+    }
+
+    private static Response refuseClearText() {
+        return Response.of(
+                TlsServer.UPGRADE_REQUIRED,
+                TEXT,
+                ("/metrics requires TLS: use https, here or at "
+                                + FrontEndSettings.METRICS_ADDRESS
+                                + "\n")
+                        .getBytes(UTF_8));
     }
 
     private static Response metrics(final Monitored process) {

@@ -1,6 +1,7 @@
 package io.berth.front;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.berth.front.http.Routes;
 import io.berth.front.http.Served;
@@ -25,7 +26,7 @@ class HealthRoutesTest implements Healthy {
     @BeforeEach
     void serve() throws IOException {
         final Routes routes = new Routes();
-        health.addTo(routes);
+        health.addTo(routes, false);
         served = new Served(routes);
     }
 
@@ -57,5 +58,20 @@ class HealthRoutesTest implements Healthy {
                 "200 ready for warm functions only: the cluster has no leader or is unreachable",
                 get("/ready"));
         assertEquals("503 not ready: " + HealthRoutes.NO_LEADER, get("/ready?strict"));
+    }
+
+    @Test
+    void shouldRefuseOnlyTheMetricsInClearTextIfTheyRequireTls() throws IOException {
+        assertTrue(get("/metrics").startsWith("200 "));
+        served.close();
+        final Routes routes = new Routes();
+        health.addTo(routes, true);
+        served = new Served(routes);
+
+        assertEquals(
+                "426 /metrics requires TLS: use https, here or at berth.front.metrics.address",
+                get("/metrics"));
+        assertEquals("200 live", get("/live"));
+        assertEquals("200 ready", get("/ready"));
     }
 }

@@ -8,6 +8,7 @@ import io.berth.config.OpenJars;
 import io.berth.config.ProcessLog;
 import io.berth.config.SpawnHelper;
 import io.berth.control.AnyNode;
+import io.berth.control.CertificateRequest;
 import io.berth.control.CodeHint;
 import io.berth.control.ImageRequest;
 import io.berth.control.NodeListWatch;
@@ -24,6 +25,7 @@ import io.berth.metrics.MetricsServer;
 import io.berth.repeat.AttemptQuery;
 import io.berth.tls.ClusterTls;
 import io.berth.tls.LinkSettings;
+import io.berth.tls.ServerRole;
 import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverSetup;
 import io.berth.transport.DutyCycle;
@@ -158,11 +160,7 @@ public final class BerthWorker {
         try (History history = history(context, log);
                 NodeListWatch nodes = watchNodes(context, log);
                 WorkerDriver driver = WorkerDriver.launch(context, log);
-                MetricsServer http =
-                        MetricsServer.start(
-                                context.httpAddress(),
-                                monitor,
-                                WorkerStartException::missingResource);
+                MetricsServer http = serveMetrics(context, monitor, log);
                 FunctionLogs logs = functionLogs(context, log);
                 ProcessSandboxes processes = processes(context, log);
                 LoadMeter meter =
@@ -251,6 +249,17 @@ public final class BerthWorker {
         if (companion != null) {
             companion.onStarted();
         }
+    }
+
+    private static MetricsServer serveMetrics(
+            final WorkerContext context, final WorkerMonitor monitor, final ProcessLog log) {
+        final AnyNode nodes = new AnyNode(context.ingressEndpoints(), context::identity);
+        return MetricsServer.start(
+                context.metrics(),
+                monitor,
+                () -> CertificateRequest.send(nodes, ServerRole.WORKER, List.of(), ""),
+                log,
+                WorkerStartException::missingResource);
     }
 
     private static void useTls(final TlsSettings tls) {

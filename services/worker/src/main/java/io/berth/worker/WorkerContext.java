@@ -8,7 +8,7 @@ import io.berth.config.ProcessProperties;
 import io.berth.config.RelaySetting;
 import io.berth.config.ResponsePorts;
 import io.berth.control.SelfRestart;
-import io.berth.metrics.HttpAddress;
+import io.berth.metrics.MetricsSettings;
 import io.berth.tls.TlsSettings;
 import io.berth.transport.DriverDirectory;
 import io.berth.wire.Identity;
@@ -18,7 +18,6 @@ import io.berth.worker.load.LoadSettings;
 import io.berth.worker.process.ProcessSettings;
 import io.berth.worker.protocol.WorkerSettings;
 import io.berth.worker.transport.PayloadServer;
-import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +41,6 @@ import java.util.function.Consumer;
  * @param spins whether the worker's thread busy-spins.
  * @param pausesNs for benchmarks: how long all processes may pause without losing their sessions.
  * @param maxCallers the maximum number of callers connected at a time.
- * @param httpAddress the address that serves metrics, or null.
  * @param historyDir the directory for history files, one per process start, or null.
  * @param functionLogDir the directory for function output.
  * @param load overrides for the CPU measurements.
@@ -59,7 +57,7 @@ public record WorkerContext(
         boolean spins,
         long pausesNs,
         int maxCallers,
-        InetSocketAddress httpAddress,
+        MetricsSettings metrics,
         ResponsePorts responsePorts,
         Path historyDir,
         Path functionLogDir,
@@ -140,7 +138,7 @@ public record WorkerContext(
                                 PayloadServer.DEFAULT_MAX_PAIRS,
                                 1,
                                 4_096),
-                        HttpAddress.read(properties),
+                        MetricsSettings.read(properties),
                         ResponsePorts.read(properties),
                         history(properties),
                         logDir,
@@ -347,7 +345,7 @@ public record WorkerContext(
                 false,
                 0,
                 maxCallers,
-                null,
+                MetricsSettings.OFF,
                 ResponsePorts.EPHEMERAL,
                 null,
                 null,

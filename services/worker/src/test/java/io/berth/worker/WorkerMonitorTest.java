@@ -51,7 +51,11 @@ class WorkerMonitorTest implements ProcessHost {
         try (WorkerDriver driver = WorkerDriver.launch(context, line -> {});
                 MetricsServer ignored =
                         MetricsServer.start(
-                                context.httpAddress(), monitor, IllegalStateException::new);
+                                context.metrics(),
+                                monitor,
+                                null,
+                                line -> {},
+                                IllegalStateException::new);
                 LoadMeter meter = LoadMeter.start(context.load(), this, () -> {}, line -> {})) {
             final WorkerAgent agent =
                     new WorkerAgent(

@@ -23,6 +23,7 @@ import io.berth.front.trace.TraceSettings;
 import io.berth.front.warmup.FrontCallPath;
 import io.berth.image.RegistrySettings;
 import io.berth.metrics.MetricsServer;
+import io.berth.metrics.MetricsSettings;
 import io.berth.testing.Eventually;
 import io.berth.testing.Program;
 import java.io.IOException;
@@ -321,7 +322,7 @@ class TlsTest {
                 true,
                 TrustedProxies.NONE,
                 ResponsePorts.EPHEMERAL,
-                null,
+                MetricsSettings.OFF,
                 JwtSettings.NONE,
                 RegistrySettings.NONE);
     }
