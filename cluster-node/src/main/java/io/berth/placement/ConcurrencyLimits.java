@@ -152,9 +152,14 @@ public final class ConcurrencyLimits {
      * even after the ending bookings have ended.
      */
     boolean isExceeded(final int function) {
-        return isReserved(function)
-                ? ofFunction(function) + ending(function) < 0
-                : isPoolExceeded(functions.get(function, FunctionTable.TENANT));
+        final int tenant = functions.get(function, FunctionTable.TENANT);
+        if (!isReserved(function)) {
+            return isPoolExceeded(tenant);
+        }
+        // No other limit of a tenant can be below a reservation.
+        return tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT) == 0
+                ? held(function) > ending(function)
+                : ofFunction(function) + ending(function) < 0;
     }
 
     /** Returns whether the tenant's unreserved pool is exceeded, ignoring ending bookings. */
@@ -312,11 +317,18 @@ public final class ConcurrencyLimits {
         return reserved <= reservedBefore || limit - reserved >= state.policy.unreservedFloor();
     }
 
-    /** Returns whether the tenant may get this limit. Lowering must keep the unreserved minimum. */
+    /**
+     * Returns whether the tenant may get this limit. Lowering must keep the unreserved minimum,
+     * except that 0 stops the tenant. The limit after that must keep it again.
+     */
     boolean mayLimit(final int tenant, final int limit) {
-        return limit >= tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT)
-                || tenants.get(tenant, TenantTable.RESERVED) == 0
-                || limit - tenants.get(tenant, TenantTable.RESERVED)
-                        >= state.policy.unreservedFloor();
+        final int before = tenants.get(tenant, TenantTable.CONCURRENCY_LIMIT);
+        final long reserved = tenants.get(tenant, TenantTable.RESERVED);
+        if (limit == 0 && state.level.isAtLeast(5)) {
+            return true;
+        }
+        return limit >= before && before > 0
+                || reserved == 0
+                || limit - reserved >= state.policy.unreservedFloor();
     }
 }

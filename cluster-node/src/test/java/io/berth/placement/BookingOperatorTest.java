@@ -200,6 +200,16 @@ class BookingOperatorTest {
     }
 
     @Test
+    void shouldEndEvenTheReservedBookingsOfAStoppedTenant() {
+        final Said unreserved = book(function);
+        final Said reserved = book(cell.function(FunctionMaker.named("g").reserved(5).settings()));
+
+        cell.tenantLimit("acme", 0);
+        cell.pass(200);
+        assertEquals(List.of(unreserved.longArg(5), reserved.longArg(5)), revoked());
+    }
+
+    @Test
     void shouldEndBookingsOfOthersWhereAReservationLeavesThemLess() {
         worker.maxSandboxes = 128;
         worker.hello(worker.session, 2, 16_384);

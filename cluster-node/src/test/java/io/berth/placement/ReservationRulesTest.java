@@ -347,6 +347,29 @@ class ReservationRulesTest {
     }
 
     @Test
+    void shouldStopATenantWithReservationsAndKeepThemForItsNextLimit() {
+        final long own = cell.function(FunctionMaker.named("own").reserved(50).settings());
+
+        assertEquals(RejectReason.NONE, tenantLimit(0));
+        invoke(own, 0, 1, 0);
+        assertLimit(cell.out.only("rejected"), RejectReason.TENANT_CONCURRENCY, 0, 0, 0);
+        assertEquals(RejectReason.NONE, tenantLimit(0), "as it was");
+        assertEquals(RejectReason.RESERVED_TOO_HIGH, tenantLimit(149));
+        assertEquals(RejectReason.NONE, tenantLimit(150));
+        invoke(own, 1, 1, 0);
+        assertEquals(1, placed(own));
+        assertEquals(50, tenant().reserved());
+    }
+
+    @Test
+    void shouldRefuseToStopATenantWithReservationsAtTheFourthLevel() {
+        cell = Cell.startedAtLevel(4);
+        cell.function(FunctionMaker.named("own").reserved(50).settings());
+
+        assertEquals(RejectReason.RESERVED_TOO_HIGH, tenantLimit(0));
+    }
+
+    @Test
     void shouldRefuseNothingThatRaisesNothing() {
         tenantLimit(150);
         set(FunctionMaker.named("a").reserved(50).settings());

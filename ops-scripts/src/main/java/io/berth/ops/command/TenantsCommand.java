@@ -78,7 +78,8 @@ public final class TenantsCommand {
         @Option(
                 names = "--concurrency",
                 paramLabel = "N",
-                description = "Maximum number of concurrent invocations (new tenants: 1000).")
+                description =
+                        "Maximum number of concurrent invocations; 0 stops all calls (new tenants: 1000).")
         private Long concurrency;
 
         @Option(

@@ -53,7 +53,9 @@ abstract class NaiveFleet extends NaiveState {
     /** Returns the expected rejection reason for a tenant limit, or NONE if it is valid. */
     String verdict(final Tenant tenant, final int limit) {
         final long reserved = reserved(tenant, null);
-        return limit < tenant.limit && reserved > 0 && limit - reserved < policy.unreservedFloor()
+        final boolean stops = limit == 0 && level >= 5;
+        final boolean isChecked = !stops && (limit < tenant.limit || tenant.limit == 0);
+        return isChecked && reserved > 0 && limit - reserved < policy.unreservedFloor()
                 ? "RESERVED_TOO_HIGH"
                 : "NONE";
     }

@@ -261,7 +261,7 @@ final class RecallFollower {
     private boolean isAboveLimit(final Function function, final Predicate<Slot> counts) {
         long left =
                 function.isReserved()
-                        ? function.settings.reservedConcurrency()
+                        ? Math.min(function.settings.reservedConcurrency(), function.tenant.limit)
                         : function.tenant.limit - cell.reserved(function.tenant, null);
         for (final Function other : function.tenant.functions) {
             if (other == function || !other.isReserved() && !function.isReserved()) {
