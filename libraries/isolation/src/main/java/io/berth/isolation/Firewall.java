@@ -1,6 +1,7 @@
 package io.berth.isolation;
 
 import io.berth.config.AddressText;
+import io.berth.tls.LinkSettings;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,11 +10,11 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The nftables rules of the sandboxes' router. docs/operate/isolation.md lists them in a table. */
 final class Firewall {
-    /** The number of consecutive ports that a node uses after its ingress port. */
-    private static final int FURTHER_NODE_PORTS = 4;
+    private static final int MAX_PORT = 65_535;
 
     /** Instance metadata and host agents outside the link-local range: Alibaba, Azure, Oracle. */
     private static final List<String> CLOUD_IPV4 =
@@ -59,7 +60,7 @@ final class Firewall {
                 ip6 daddr { ::/80, fd00::/64, fd00:ec2::/32, fe80::/10, ff00::/8 } goto refuse
                 ip daddr { %5$s } goto refuse
                 ip6 daddr { %6$s } goto refuse
-                meta l4proto { tcp, udp } th dport { 20110-20114, 20150-20154, 20210-20211 } goto refuse
+                meta l4proto { tcp, udp } th dport { 20110-20115, 20150-20155, 20210-20211, 20215 } goto refuse
                 meta l4proto udp @th,64,40 0x2800000000 @th,112,16 0x0500 goto refuse
             %4$s
                 jump event_store
@@ -99,13 +100,12 @@ final class Firewall {
             final IsolationSettings settings, final List<InetAddress> ofHost) {
         final List<String> closed = new ArrayList<>();
         settings.denied().forEach(destination -> closed.add(to(destination, "{ tcp, udp }")));
-        // Block the payload port and the next port, used for responses and the control service.
-        closed.add(everywhere(settings.workerPort()));
-        closed.add(everywhere(settings.workerPort() + 1));
+        // A worker has a port for payloads, one for responses and control, and one for links.
+        closed.addAll(everywhere(settings.workerPort(), 0, 1, LinkSettings.PORT_OFFSET));
         for (final InetAddress address : ofHost) {
             closed.addAll(ofMember(address, settings.metricsPort(), settings.metricsPort()));
         }
-        settings.nodes().forEach(node -> closed.addAll(ofEndpoint(node, FURTHER_NODE_PORTS)));
+        settings.nodes().forEach(node -> closed.addAll(ofEndpoint(node, LinkSettings.PORT_OFFSET)));
         return closed;
     }
 
@@ -122,8 +122,8 @@ final class Firewall {
         final List<String> closed = new ArrayList<>();
         final int port = endpoint.getPort();
         if (!AddressText.isLiteral(endpoint.getHostString())) {
-            // The host name may later resolve to another address, so block the port everywhere.
-            closed.add(everywhere(port));
+            // The host name may later resolve to another address, so block the ports everywhere.
+            closed.addAll(everywhere(port, 0, furtherPorts));
         }
         for (final InetAddress address : resolve(endpoint.getHostString())) {
             closed.addAll(ofMember(address, port, port + furtherPorts));
@@ -131,8 +131,11 @@ final class Firewall {
         return closed;
     }
 
-    private static String everywhere(final int port) {
-        return "meta l4proto { tcp, udp } th dport " + port;
+    private static List<String> everywhere(final int port, final int... offsets) {
+        return IntStream.of(offsets)
+                .filter(offset -> port + offset <= MAX_PORT)
+                .mapToObj(offset -> "meta l4proto { tcp, udp } th dport " + (port + offset))
+                .toList();
     }
 
     /** Matches a cluster member's TCP ports and all of UDP, since Aeron uses ephemeral ports. */

@@ -3,6 +3,7 @@ package io.berth.worker.process;
 import io.berth.config.IngressEndpoints;
 import io.berth.config.KnownNodes;
 import io.berth.control.EventStoreAddress;
+import io.berth.tls.LinkSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /**
  * Tells the sandboxes' firewall where the event store is, which may be added or moved at any time.
@@ -18,7 +20,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class EventStoreWatch {
     static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final int NODE_PORTS = 5;
+    /** Finds each member's first endpoint, from which its port for links follows. */
+    private static final Pattern INGRESS =
+            Pattern.compile("(?:^|\\|)\\d+,([^,|]+:\\d{1,5})(?=[,|]|$)");
 
     private final Executor threads;
     private final Runnable update;
@@ -53,14 +57,25 @@ final class EventStoreWatch {
         final List<String> added = new ArrayList<>(nodes.addresses());
         added.removeAll(IngressEndpoints.addresses(nodes.configured()));
         for (final String node : added) {
-            final int port = node.lastIndexOf(':') + 1;
-            for (int i = 0; i < NODE_PORTS; i++) {
-                all.append(',')
-                        .append(node, 0, port)
-                        .append(Integer.parseInt(node.substring(port)) + i);
+            for (int i = 0; i <= LinkSettings.PORT_OFFSET; i++) {
+                all.append(',').append(shifted(node, i));
             }
         }
+        INGRESS.matcher(store)
+                .results()
+                .forEach(
+                        member ->
+                                all.append(',')
+                                        .append(
+                                                shifted(
+                                                        member.group(1),
+                                                        LinkSettings.PORT_OFFSET)));
         return all.toString();
+    }
+
+    private static String shifted(final String endpoint, final int offset) {
+        final int port = endpoint.lastIndexOf(':') + 1;
+        return endpoint.substring(0, port) + (Integer.parseInt(endpoint.substring(port)) + offset);
     }
 
     private void runUpdate() {

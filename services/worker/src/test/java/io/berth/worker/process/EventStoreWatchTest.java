@@ -32,12 +32,16 @@ class EventStoreWatchTest {
         final KnownNodes nodes = KnownNodes.of("127.0.8.1:10,127.0.8.2:10");
         assertEquals("", closing.endpoints(Optional.empty(), nodes));
         assertEquals(
-                "0,127.0.8.1:50",
-                closing.endpoints(Optional.of(new EventStoreAddress("", "0,127.0.8.1:50")), nodes));
+                "0,127.0.8.1:50,127.0.8.1:51|1,[::1]:60,127.0.8.1:55,[::1]:65",
+                closing.endpoints(
+                        Optional.of(
+                                new EventStoreAddress(
+                                        "", "0,127.0.8.1:50,127.0.8.1:51|1,[::1]:60")),
+                        nodes));
 
         nodes.learn("0=127.0.8.1:10,1=127.0.8.9:10");
         assertEquals(
-                "0,127.0.8.1:50,127.0.8.9:10,127.0.8.9:11,127.0.8.9:12,127.0.8.9:13,127.0.8.9:14",
+                "0,127.0.8.1:50,127.0.8.1:51|1,[::1]:60,127.0.8.9:10,127.0.8.9:11,127.0.8.9:12,127.0.8.9:13,127.0.8.9:14,127.0.8.9:15,127.0.8.1:55,[::1]:65",
                 closing.endpoints(Optional.empty(), nodes));
     }
 }
