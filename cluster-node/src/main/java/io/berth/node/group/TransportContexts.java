@@ -9,7 +9,9 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.ControlMode;
+import io.aeron.driver.media.WildcardPortManager;
 import io.berth.node.access.MemberNameResolver;
+import io.berth.node.access.MemberSenders;
 import io.berth.node.access.MemberSources;
 import io.berth.node.disk.FrameChecksum;
 import io.berth.node.member.MemberEndpoints;
@@ -71,6 +73,14 @@ final class TransportContexts {
                         .senderCycleThresholdNs(CYCLE_THRESHOLD_NS)
                         .receiverCycleThresholdNs(CYCLE_THRESHOLD_NS)
                         .errorHandler(ctx.errorHandler());
+        driver.senderPortManager(
+                new MemberSenders(
+                        configuration.self(),
+                        configuration::members,
+                        new WildcardPortManager(
+                                WildcardPortManager.parsePortRange(
+                                        driver.senderWildcardPortRange()),
+                                true)));
         // The log of a sole member never connects, so its SETUP frames would be repeated forever.
         if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null
                 && ctx.configuration().members().size() > 1) {
